@@ -45,6 +45,11 @@ final class HelpTest {
     }
 
     @Test
+    void theSettingsOfAStreamAreListed() {
+        assertThat(help("stream", "set", "--help")).contains("Settings:", "local-retention: ");
+    }
+
+    @Test
     void whatCanBeDescribedCanBeShown() {
         assertThat(verbs(Main.commandLine(Map.of()).getCommandSpec()))
                 .filteredOn(verb -> verb.name().matches("describe|show"))

@@ -3,23 +3,19 @@ package io.sluice.client.cli.stream;
 import io.sluice.client.cli.setting.Setting;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.NearNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code sluice stream set}. */
-@Command(
-        name = "set",
-        mixinStandardHelpOptions = true,
-        description = "Changes one setting of a stream.",
-        modelTransformer = StreamSetCommand.SettingsHelp.class)
+@Command(name = "set", mixinStandardHelpOptions = true, description = "Changes one setting of a stream.")
 final class StreamSetCommand implements Callable<Integer> {
     @Mixin
     private Cluster cluster;
@@ -27,7 +23,7 @@ final class StreamSetCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
     private String stream;
 
-    @Parameters(index = "1", paramLabel = "SETTING")
+    @Parameters(index = "1", paramLabel = "SETTING", description = "One of those below.")
     private String setting;
 
     @Parameters(
@@ -36,17 +32,13 @@ final class StreamSetCommand implements Callable<Integer> {
             description = "Its value; true or false for a setting that says whether.")
     private String value;
 
-    /** Lists the settings in the help of their parameter. */
-    static final class SettingsHelp implements IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            PositionalParamSpec plain = command.positionalParameters().get(1);
-            String[] lines = StreamSettings.TABLE.rows().stream()
-                    .map(row -> row.option() + ": " + row.help())
-                    .toArray(String[]::new);
-            return command.remove(plain)
-                    .add(plain.toBuilder().description(lines).build());
-        }
+    @Spec
+    void listSettingsInHelp(CommandSpec command) {
+        command.usageMessage()
+                .footerHeading("%nSettings:%n")
+                .footer(StreamSettings.TABLE.rows().stream()
+                        .map(row -> "  " + row.option() + ": " + row.help())
+                        .toArray(String[]::new));
     }
 
     @Override
@@ -62,7 +54,12 @@ final class StreamSetCommand implements Callable<Integer> {
         Setting<StreamSettings, ?> row = StreamSettings.TABLE.rows().stream()
                 .filter(one -> one.option().equals(setting))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unknown setting " + setting + "; --help lists them"));
+                .orElseThrow(() -> new IllegalArgumentException("unknown setting " + setting
+                        + NearNames.suggestion(
+                                setting,
+                                StreamSettings.TABLE.rows().stream()
+                                        .map(Setting::option)
+                                        .toList())));
         try {
             return row.fromOption(List.of(value));
         } catch (IllegalArgumentException e) {

@@ -73,6 +73,7 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
             return switch (rejected.code()) {
                 case "QueueDoesNotExist" -> "to list all queues: sluice queue list";
                 case "NotFoundException" -> "to list them: sluice topic list, sluice topic subscriptions";
+                case "ResourceNotFoundException" -> "check the name";
                 case "QueueDeletedRecently" -> "wait 60 seconds, or use another name";
                 case "QueueNameExists" -> "to show its attributes: sluice queue describe NAME";
                 case "PurgeQueueInProgress" -> "wait 60 seconds";

@@ -5,15 +5,12 @@ import io.sluice.client.SluiceException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 
 /** Names the queue, topic or stream that a call did not find. AWS's errors, which the nodes give, mostly do not. */
 final class MissingResource {
     private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(2);
-
-    /** The labels of arguments that may name a resource of any kind. */
-    private static final Set<String> ANY_KIND = Set.of("NAME", "SOURCE", "ENDPOINT");
 
     private MissingResource() {}
 
@@ -49,14 +46,20 @@ final class MissingResource {
 
     private static List<String> typedNames(CommandLine command, String kind) {
         return command.getParseResult().matchedArgs().stream()
-                .filter(argument -> argument.paramLabel().equalsIgnoreCase(kind)
-                        || (argument.isPositional()
-                                && !command.getCommandName().equals("create")
-                                && ANY_KIND.contains(argument.paramLabel()))
-                        || argument.paramLabel().equals("SOURCE"))
+                .filter(argument -> mayName(kind, argument, command))
                 .flatMap(argument -> argument.originalStringValues().stream())
                 .distinct()
                 .toList();
+    }
+
+    private static boolean mayName(String kind, ArgSpec argument, CommandLine command) {
+        return switch (argument.paramLabel()) {
+            case "NAME", "SOURCE" ->
+                argument.isPositional()
+                        && command.getCommandSpec().qualifiedName().startsWith("sluice " + kind);
+            case "ENDPOINT" -> !kind.equals("topic");
+            default -> argument.paramLabel().equalsIgnoreCase(kind);
+        };
     }
 
     private static List<String> existingNames(CommandLine command, String kind) {

@@ -19,11 +19,14 @@ public final class NearNames {
     /** Returns {@code ; did you mean NAME?} with the nearest names, or an empty text if none is near. */
     public static String suggestion(String typed, Collection<String> names) {
         String word = plain(typed);
-        LevenshteinDistance edits = new LevenshteinDistance(Math.max(1, Math.min(3, (word.length() + 2) / 3)));
+        int editsMax = Math.max(1, Math.min(3, (word.length() + 2) / 3));
+        LevenshteinDistance edits = new LevenshteinDistance(editsMax);
         TreeMap<Integer, List<String>> byDistance = new TreeMap<>();
         for (String name : names) {
-            boolean begins = word.length() >= SHORTEST_PREFIX && plain(name).startsWith(word);
-            int distance = begins ? Math.min(1, plain(name).length() - word.length()) : edits.apply(word, plain(name));
+            int distance = edits.apply(word, plain(name));
+            if (distance < 0 && word.length() >= SHORTEST_PREFIX && plain(name).startsWith(word)) {
+                distance = editsMax + 1;
+            }
             if (distance >= 0 && distance < word.length()) {
                 byDistance.computeIfAbsent(distance, any -> new ArrayList<>()).add(name);
             }
