@@ -1,4 +1,4 @@
-/** The public gRPC API: the only place where user input becomes a command. */
+/** The protocols of gRPC and AWS, access and validation: the only place where user input becomes a command. */
 @NullMarked
 package io.sluice.node.edge;
 

@@ -38,10 +38,9 @@ public record BucketRoute(boolean toTopic, String name, QueryParams filters) {
     private static final List<String> FILTERS = List.of("bucket", "prefix", "suffix", "events");
 
     /** Those of S3 and of MinIO. */
-    private static final Pattern EVENT = Pattern.compile(
-            "ObjectCreated(:(Put|Post|Copy|CompleteMultipartUpload))?"
-                    + "|ObjectRemoved(:(Delete|DeleteMarkerCreated))?"
-                    + "|(Object(Accessed|Acl|Restore|Tagging|Transition)|Lifecycle\\w+|Replication)(:\\w+)?");
+    private static final Pattern EVENT = Pattern.compile("ObjectCreated(:(Put|Post|Copy|CompleteMultipartUpload))?"
+            + "|ObjectRemoved(:(Delete|DeleteMarkerCreated))?"
+            + "|(Object(Accessed|Acl|Restore|Tagging|Transition)|Lifecycle\\w+|Replication)(:\\w+)?");
 
     private static final int RECORDS_MAX = 100;
 
