@@ -88,12 +88,30 @@ final class FaultyNodeTest {
                 Workload::beginToPurge);
     }
 
+    /** Otherwise the proxy itself could be what the other tests catch. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void anHonestProxyIsNotAccused() {
+        String url = CLUSTER.get().createQueue("lies-none", Map.of());
+        WorkloadPlan plan = new WorkloadPlan(2, 2, 60, 5_000, 200, 1, 20, 5, 7);
+
+        assertThat(violations(InjectedFault.NONE, url, LIES_PERIOD, plan, load -> {}))
+                .isEmpty();
+    }
+
     private static void caught(InjectedFault lie, String rule, String url, int period, WorkloadPlan plan) {
         caught(lie, rule, url, period, plan, load -> {});
     }
 
     private static void caught(
             InjectedFault lie, String rule, String url, int period, WorkloadPlan plan, Consumer<Workload> midst) {
+        assertThat(violations(lie, url, period, plan, midst))
+                .extracting(Violation::rule)
+                .contains(rule);
+    }
+
+    private static List<Violation> violations(
+            InjectedFault lie, String url, int period, WorkloadPlan plan, Consumer<Workload> midst) {
         Cluster cluster = CLUSTER.get();
         try (FaultyProxy proxy = FaultyProxy.before(cluster.endpoints().get(0), lie, period);
                 Endpoint endpoint = proxy.endpoint();
@@ -107,9 +125,7 @@ final class FaultyNodeTest {
             load.stop();
             load.drain(Duration.ofSeconds(30));
 
-            List<Violation> violations = new QueueChecker(CheckOptions.faulty()).check(load.history());
-
-            assertThat(violations).extracting(Violation::rule).contains(rule);
+            return new QueueChecker(CheckOptions.faulty()).check(load.history());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.sluice.cluster.fake;
 
 import io.grpc.Server;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.sluice.api.v1.ChangeMessageVisibilityBatchRequest;
 import io.sluice.api.v1.ChangeMessageVisibilityBatchResponse;
@@ -27,31 +28,36 @@ import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SendMessageResponse;
 import io.sluice.cluster.harness.Endpoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** Stands before a good node and makes it look broken, so that the checkers must notice. */
 public final class FaultyProxy implements AutoCloseable {
-    private final Service service;
     private final Server server;
 
     private FaultyProxy(Service service) {
-        this.service = service;
-        this.server = FakeCluster.serve(service);
+        try {
+            this.server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .addService(service)
+                    .build()
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot listen", e);
+        }
     }
 
     /** A proxy before this node, which lies at every {@code period}th call of the kind in question. */
     public static FaultyProxy before(Endpoint node, InjectedFault lie, int period) {
         return new FaultyProxy(new Service(node, lie, period));
-    }
-
-    /** How often it has lied. */
-    int lies() {
-        return service.calls.get() / service.period;
     }
 
     /** The proxy as a raw endpoint; the caller closes it. */
@@ -61,7 +67,12 @@ public final class FaultyProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        FakeCluster.end(server);
+        server.shutdownNow();
+        try {
+            server.awaitTermination(5, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static final class Service extends QueueServiceImplBase {

@@ -1,4 +1,4 @@
-/** A queue in memory behind real ports, and a proxy that lies: what the harness itself is tried on. */
+/** A proxy that makes a real node look broken, to show that the checkers notice. */
 @NullMarked
 package io.sluice.cluster.fake;
 

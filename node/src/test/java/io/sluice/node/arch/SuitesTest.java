@@ -31,7 +31,6 @@ final class SuitesTest {
             // The checkers of these tests notice a loss, and raise no false alarm.
             "FaultyNodeTest",
             "HealthyRunTest",
-            "PipelineTest",
             "ReleasedDataTest.itsBackupIsRestoredWithItsKeysAndItsTier",
             // Operators can install, watch, upgrade and restore.
             "InstallTest",
