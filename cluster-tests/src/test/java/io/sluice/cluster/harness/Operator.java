@@ -2,6 +2,7 @@ package io.sluice.cluster.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.TabletStatus;
 import io.sluice.client.AccessCredentials;
@@ -9,6 +10,7 @@ import io.sluice.client.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -39,6 +42,30 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
 
     public Commands.Result attempt(String words) {
         return aws.isEmpty() ? runInThisJvm(environment(), words.split(" ")) : Commands.attempt(command(words));
+    }
+
+    /** How a command ended, and what it printed on each stream. */
+    public record Ended(int exitCode, String out, String err) {}
+
+    /** Runs words that are separated by blanks in this JVM, followed by arguments that may contain blanks. */
+    public Ended execute(String words, String... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        String[] all =
+                Stream.concat(Stream.of(words.split(" ")), Stream.of(arguments)).toArray(String[]::new);
+        int exitCode = Main.run(environment(), new PrintWriter(out, true), new PrintWriter(err, true), all);
+        return new Ended(exitCode, out.toString(), err.toString());
+    }
+
+    /** Like {@link #execute} with {@code -o json}, for a command that must succeed. */
+    public JsonNode json(String words, String... arguments) {
+        Ended ended = execute(words + " -o json", arguments);
+        assertThat(ended.exitCode()).as("%s: %s", words, ended.err()).isZero();
+        try {
+            return JsonApi.JSON.readTree(ended.out());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Starts a command that the caller must end. */
