@@ -10,28 +10,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+/**
+ * What {@code status}, {@code await-ready} and {@code compare} make of faults that a shared cluster of real nodes
+ * cannot be given. {@code ClusterVerbsTest} runs them against a healthy one.
+ */
 @Timeout(60)
-final class ClusterVerbsTest {
+final class UnhealthyClusterTest {
     @RegisterExtension
     private final Terminal terminal = new Terminal();
 
     @Test
-    void showsTheClusterAndWhetherItIsReady() throws IOException {
+    void showsAClockThatDiffers() throws IOException {
         Ended status = terminal.run("status", "-o", "json");
 
-        assertThat(status.json().get("ready").asBoolean()).isTrue();
-        assertThat(status.json().at("/nodes/0/node_id").asText()).isEqualTo("n1");
-        assertThat(status.json().at("/tablets/1/leader_node_id").asText()).isEqualTo("n1");
-        assertThat(terminal.run("status").out())
-                .contains("NODE")
-                .contains("TABLET")
-                .contains("0 (catalog)")
-                .containsOnlyOnce("+3600.0 s");
         assertThat(status.json().at("/nodes/1/clock_difference_ms").asLong()).isEqualTo(3_600_000);
-        assertThat(terminal.run("status", "--check").code()).isZero();
-
-        terminal.cluster().lead(null);
-        assertThat(terminal.run("status", "--check").code()).isEqualTo(ExitCode.CONDITION);
+        assertThat(terminal.run("status").out()).containsOnlyOnce("+3600.0 s");
     }
 
     @Test
@@ -83,14 +76,12 @@ final class ClusterVerbsTest {
     }
 
     @Test
-    void awaitsReadinessWithinItsTime() {
-        Ended ready = terminal.run("await-ready", "--timeout", "5");
-        assertThat(ready.code()).isZero();
-        assertThat(ready.out().trim())
-                .isEqualTo(terminal.cluster().node(1).address() + ","
-                        + terminal.cluster().node(2).address());
+    void isNotReadyWithoutLeaders() {
+        assertThat(terminal.run("status", "--check").code()).isZero();
 
         terminal.cluster().lead(null);
+
+        assertThat(terminal.run("status", "--check").code()).isEqualTo(ExitCode.CONDITION);
         Ended late = terminal.run("await-ready", "--timeout", "1");
         assertThat(late.code()).isEqualTo(ExitCode.ERROR);
         assertThat(late.err()).contains("0 of 2 tablets have a leader").contains("not ready after 1 s");
@@ -110,29 +101,7 @@ final class ClusterVerbsTest {
     }
 
     @Test
-    void movesLeaders() {
-        assertThat(terminal.run("transfer", "1", "n2").out()).contains("led by n2");
-        assertThat(terminal.run("transfer", "1", "n9").code()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(terminal.run("drain", "n1").out()).contains("leaders moved: 1");
-        assertThat(terminal.run("drain", "n1", "--undo").out()).contains("may lead again");
-        assertThat(terminal.run("add-tablets", "1").out()).contains("added 2");
-    }
-
-    @Test
-    void comparesReplicasAndEndsOtherwiseUnlessTheyAreEqual() throws IOException {
-        Ended one = terminal.run("compare", "1", "-o", "json");
-        assertThat(one.code()).isZero();
-        assertThat(one.json().get("equal").asBoolean()).isTrue();
-        assertThat(one.json().at("/tablets/0/replicas/1/index").asInt()).isEqualTo(9);
-        assertThat(one.json().at("/tablets/0/replicas/1/sha256").asText()).hasSize(64);
-        assertThat(terminal.run("compare").out())
-                .contains("DIGEST")
-                .contains("2:9")
-                .contains("0123456789ab");
-        assertThat(terminal.run("compare", "2").code()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(terminal.run("compare", "--timeout", "0").code()).isEqualTo(ExitCode.USAGE);
-        assertThat(terminal.run("compare", "--timeout", "61").code()).isEqualTo(ExitCode.USAGE);
-
+    void aComparisonFailsUnlessAllReplicasAreEqual() throws IOException {
         terminal.cluster().setVerdict(ReplicaVerdict.REPLICA_VERDICT_DIFFERENT);
         Ended all = terminal.run("compare", "-o", "json");
         assertThat(all.code()).isEqualTo(ExitCode.CONDITION);
