@@ -4,17 +4,13 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.sluice.api.v1.ConsumeStart;
-import io.sluice.api.v1.GetDeliveryResponse;
-import io.sluice.api.v1.ListMessageMoveTasksResultEntry;
 import io.sluice.api.v1.Message;
-import io.sluice.api.v1.RedriveDeadLettersRequest;
 import io.sluice.api.v1.ReplicaVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,17 +33,11 @@ public final class FakeCluster implements AutoCloseable {
     private final Object lock = new Object();
     private final Map<String, FakeQueue> queues = new TreeMap<>();
     private final Map<String, CompletableFuture<Object>> replies = new ConcurrentHashMap<>();
-    private final List<ListMessageMoveTasksResultEntry> moves = new CopyOnWriteArrayList<>();
-    private final FakeGroups.Told groups = new FakeGroups.Told();
-    private final AtomicReference<GetDeliveryResponse> delivery =
-            new AtomicReference<>(GetDeliveryResponse.getDefaultInstance());
     private final List<FakeNode> nodes = new CopyOnWriteArrayList<>();
     private final List<Integer> batchSizes = new CopyOnWriteArrayList<>();
     private final List<String> reasons = new CopyOnWriteArrayList<>();
-    private final List<RedriveDeadLettersRequest> redrives = new CopyOnWriteArrayList<>();
-    private final FakeKeys.Ring keys = new FakeKeys.Ring();
     private final Set<String> callers = ConcurrentHashMap.newKeySet();
-    private final FakeSchedules.Book book = new FakeSchedules.Book();
+    private final AtomicInteger pendingSchedules = new AtomicInteger();
     private final AtomicInteger heartbeats = new AtomicInteger();
     private volatile boolean losesLeases;
     private volatile String withheld = "";
@@ -81,8 +70,9 @@ public final class FakeCluster implements AutoCloseable {
         return cluster;
     }
 
-    FakeSchedules.Book book() {
-        return book;
+    /** How many schedules have not sent yet, over all queues. */
+    AtomicInteger pendingSchedules() {
+        return pendingSchedules;
     }
 
     void heartbeat() {
@@ -268,21 +258,6 @@ public final class FakeCluster implements AutoCloseable {
         }
     }
 
-    /** What was said about how queues give their messages. */
-    AtomicReference<GetDeliveryResponse> delivery() {
-        return delivery;
-    }
-
-    /** What was said about message groups. */
-    FakeGroups.Told groups() {
-        return groups;
-    }
-
-    /** Moves of messages, newest first; they stay as they began. */
-    List<ListMessageMoveTasksResultEntry> moves() {
-        return moves;
-    }
-
     void noteCaller(String authorization) {
         callers.add(authorization);
     }
@@ -290,20 +265,6 @@ public final class FakeCluster implements AutoCloseable {
     /** What calls have brought as authorization; {@code null} for nothing. */
     public Set<String> callers() {
         return Set.copyOf(callers);
-    }
-
-    /** The access keys that were made. */
-    FakeKeys.Ring keys() {
-        return keys;
-    }
-
-    void redrive(RedriveDeadLettersRequest request) {
-        redrives.add(request);
-    }
-
-    /** The redrives that were asked for, in order. */
-    public List<RedriveDeadLettersRequest> redrives() {
-        return List.copyOf(redrives);
     }
 
     void reason(String reason) {
@@ -336,11 +297,6 @@ public final class FakeCluster implements AutoCloseable {
         maxCreditOpen = Math.max(maxCreditOpen, credit);
     }
 
-    /** What was said with the last send to a queue that said something beside AWS. */
-    public String lastTerms(String queue) {
-        return Optional.ofNullable(queues.get(queue)).map(one -> one.lastTerms).orElse("");
-    }
-
     /** The most credit that a stream has had open. */
     public int maxCreditOpen() {
         return maxCreditOpen;
@@ -360,12 +316,6 @@ public final class FakeCluster implements AutoCloseable {
 
     public int released(String queue) {
         return count(queue, FakeQueue::released);
-    }
-
-    /** What was allowed to whom on a queue, by label. */
-    public Map<String, String> permissions(String queue) {
-        @Nullable Map<String, String> permissions = with(queue, found -> Map.copyOf(found.permissions()));
-        return permissions == null ? Map.of() : permissions;
     }
 
     private int count(String queue, Function<FakeQueue, Integer> counter) {

@@ -6,12 +6,9 @@ import io.sluice.api.v1.DeleteQueueRequest;
 import io.sluice.api.v1.DeleteQueueResponse;
 import io.sluice.api.v1.GetQueueUrlRequest;
 import io.sluice.api.v1.GetQueueUrlResponse;
-import io.sluice.api.v1.ListDeadLetterSourceQueuesRequest;
-import io.sluice.api.v1.ListDeadLetterSourceQueuesResponse;
 import io.sluice.api.v1.ListQueuesRequest;
 import io.sluice.api.v1.ListQueuesResponse;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Which queues the fake has. */
 final class FakeDirectory {
@@ -54,24 +51,5 @@ final class FakeDirectory {
                 .addAllQueueUrls(urls.subList(from, to))
                 .setNextToken(to < urls.size() ? Integer.toString(to) : "")
                 .build();
-    }
-
-    ListDeadLetterSourceQueuesResponse sources(ListDeadLetterSourceQueuesRequest request) {
-        String url = request.getQueueUrl();
-        List<String> sources = cluster.names("").stream()
-                .filter(name -> namesAsTarget(name, url.substring(url.lastIndexOf('/') + 1)))
-                .filter(name -> name.compareTo(request.getNextToken()) > 0)
-                .toList();
-        int count = Math.min(sources.size(), request.getMaxResults());
-        ListDeadLetterSourceQueuesResponse.Builder page = ListDeadLetterSourceQueuesResponse.newBuilder();
-        sources.subList(0, count).forEach(name -> page.addQueueUrls(URL + name));
-        return page.setNextToken(count < sources.size() ? sources.get(count - 1) : "")
-                .build();
-    }
-
-    private boolean namesAsTarget(String queue, String target) {
-        @Nullable
-        String policy = cluster.with(queue, found -> found.attributes().getOrDefault("RedrivePolicy", ""));
-        return policy != null && policy.contains(":" + target + "\"");
     }
 }

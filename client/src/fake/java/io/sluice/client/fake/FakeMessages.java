@@ -61,21 +61,15 @@ final class FakeMessages {
                 response.addFailed(failure(entry.getId(), "InvalidMessageContents"));
                 return;
             }
-            boolean replayed = queue.knows(entry.getIdempotencyKey());
-            String id = replayed
-                    ? queue.sentUnder(entry.getIdempotencyKey())
-                    : queue.send(
-                            entry.getMessageBody(),
-                            entry.getMessageAttributesMap(),
-                            entry.getDelaySeconds(),
-                            entry.getMessageGroupId(),
-                            entry.getMessageDeduplicationId());
-            queue.terms(
-                    id, entry.getIdempotencyKey(), entry.getIdempotencyWindowSeconds(), entry.getTimeToLiveSeconds());
+            String id = queue.send(
+                    entry.getMessageBody(),
+                    entry.getMessageAttributesMap(),
+                    entry.getDelaySeconds(),
+                    entry.getMessageGroupId(),
+                    entry.getMessageDeduplicationId());
             response.addSuccessful(SendMessageBatchResultEntry.newBuilder()
                     .setId(entry.getId())
                     .setMessageId(id)
-                    .setReplayed(replayed)
                     .setSequenceNumber(queue.sequenceNumber(id))
                     .setMd5OfMessageBody(FakeQueue.md5(entry.getMessageBody())));
         });

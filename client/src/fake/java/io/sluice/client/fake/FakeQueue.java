@@ -1,9 +1,7 @@
 package io.sluice.client.fake;
 
-import io.sluice.api.v1.BrowsedMessage;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
-import io.sluice.api.v1.MessageState;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,13 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A queue of either kind in memory; its clock is {@link System#nanoTime}. For one thread at a time. */
 final class FakeQueue {
-    /** When messages were sent, as looks tell. */
-    static final long BROWSED_MILLIS = 1_700_000_000_000L;
 
     private static final int FLAWED = 50;
 
@@ -32,8 +27,6 @@ final class FakeQueue {
     private final Map<String, String> idByDeduplication = new HashMap<>();
     private final Map<String, Long> receipts = new HashMap<>();
     private final Map<String, String> attributes;
-    private final Map<String, String> tags = new TreeMap<>();
-    private final Map<String, String> permissions = new TreeMap<>();
     private final Flaw flaw;
     private long lastSequence;
     private long lastReceipt;
@@ -64,15 +57,6 @@ final class FakeQueue {
 
     Map<String, String> attributes() {
         return attributes;
-    }
-
-    Map<String, String> tags() {
-        return tags;
-    }
-
-    /** What was allowed to whom, by label. */
-    Map<String, String> permissions() {
-        return permissions;
     }
 
     int visibilitySeconds() {
@@ -111,30 +95,6 @@ final class FakeQueue {
             messages.put(lastSequence, new Stored(kept, sent, group, visibleNanos));
         }
         return id;
-    }
-
-    /** Every message as it lies here; all were sent at one time. */
-    List<BrowsedMessage> browse() {
-        List<BrowsedMessage> all = new ArrayList<>();
-        messages.forEach((sequence, stored) -> {
-            boolean hidden = stored.visibleNanos - System.nanoTime() > 0;
-            all.add(BrowsedMessage.newBuilder()
-                    .setMessageId("m-" + sequence)
-                    .setState(
-                            !hidden
-                                    ? MessageState.MESSAGE_STATE_VISIBLE
-                                    : stored.receives > 0
-                                            ? MessageState.MESSAGE_STATE_IN_FLIGHT
-                                            : MessageState.MESSAGE_STATE_DELAYED)
-                    .setBody(stored.body)
-                    .setBodySize(stored.body.length())
-                    .setMessageGroupId(stored.group)
-                    .setReceiveCount(stored.receives)
-                    .setSentMillis(BROWSED_MILLIS)
-                    .setDueMillis(hidden ? BROWSED_MILLIS + 35_000 : 0)
-                    .build());
-        });
-        return all;
     }
 
     List<Message> receive(int max, int hideSeconds) {
@@ -242,28 +202,6 @@ final class FakeQueue {
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    private final Map<String, String> keys = new HashMap<>();
-
-    /** What was said with the last send that said something beside AWS. */
-    String lastTerms = "";
-
-    boolean knows(String key) {
-        return keys.containsKey(key);
-    }
-
-    String sentUnder(String key) {
-        return keys.getOrDefault(key, "");
-    }
-
-    void terms(String id, String key, int windowSeconds, int ttlSeconds) {
-        if (!key.isEmpty()) {
-            keys.put(key, id);
-        }
-        if (!key.isEmpty() || ttlSeconds != 0) {
-            lastTerms = key + " for " + windowSeconds + ", lives " + ttlSeconds;
         }
     }
 }

@@ -1,12 +1,8 @@
 package io.sluice.client.fake;
 
 import io.grpc.stub.StreamObserver;
-import io.sluice.api.v1.AddPermissionRequest;
-import io.sluice.api.v1.AddPermissionResponse;
 import io.sluice.api.v1.BrowseMessagesRequest;
 import io.sluice.api.v1.BrowseMessagesResponse;
-import io.sluice.api.v1.CancelMessageMoveTaskRequest;
-import io.sluice.api.v1.CancelMessageMoveTaskResponse;
 import io.sluice.api.v1.ChangeMessageVisibilityBatchRequest;
 import io.sluice.api.v1.ChangeMessageVisibilityBatchResponse;
 import io.sluice.api.v1.ChangeMessageVisibilityRequest;
@@ -25,47 +21,28 @@ import io.sluice.api.v1.GetQueueAttributesRequest;
 import io.sluice.api.v1.GetQueueAttributesResponse;
 import io.sluice.api.v1.GetQueueUrlRequest;
 import io.sluice.api.v1.GetQueueUrlResponse;
-import io.sluice.api.v1.ListDeadLetterSourceQueuesRequest;
-import io.sluice.api.v1.ListDeadLetterSourceQueuesResponse;
-import io.sluice.api.v1.ListMessageMoveTasksRequest;
-import io.sluice.api.v1.ListMessageMoveTasksResponse;
-import io.sluice.api.v1.ListQueueTagsRequest;
-import io.sluice.api.v1.ListQueueTagsResponse;
 import io.sluice.api.v1.ListQueuesRequest;
 import io.sluice.api.v1.ListQueuesResponse;
 import io.sluice.api.v1.PurgeQueueRequest;
 import io.sluice.api.v1.PurgeQueueResponse;
 import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.ReceiveMessageResponse;
-import io.sluice.api.v1.RemovePermissionRequest;
-import io.sluice.api.v1.RemovePermissionResponse;
-import io.sluice.api.v1.SearchMessagesRequest;
-import io.sluice.api.v1.SearchMessagesResponse;
 import io.sluice.api.v1.SendMessageBatchRequest;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SendMessageResponse;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.api.v1.SetQueueAttributesResponse;
-import io.sluice.api.v1.StartMessageMoveTaskRequest;
-import io.sluice.api.v1.StartMessageMoveTaskResponse;
-import io.sluice.api.v1.TagQueueRequest;
-import io.sluice.api.v1.TagQueueResponse;
-import io.sluice.api.v1.TraceMessageRequest;
-import io.sluice.api.v1.TraceMessageResponse;
-import io.sluice.api.v1.UntagQueueRequest;
-import io.sluice.api.v1.UntagQueueResponse;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The fake's face: says which part of the fake does each operation. */
-final class FakeQueueService extends FakeDeadLetters {
+final class FakeQueueService extends FakeSchedules {
     private final FakeNode node;
     private final FakeCluster cluster;
     private final FakeAnswers answers;
     private final FakeDirectory queues;
     private final FakeMessages messages;
-    private final FakeMoves moves;
 
     FakeQueueService(FakeNode node, FakeCluster cluster) {
         super(cluster);
@@ -74,7 +51,6 @@ final class FakeQueueService extends FakeDeadLetters {
         this.answers = new FakeAnswers(node, cluster);
         this.queues = new FakeDirectory(cluster);
         this.messages = new FakeMessages(cluster);
-        this.moves = new FakeMoves(cluster);
     }
 
     @Override
@@ -111,51 +87,6 @@ final class FakeQueueService extends FakeDeadLetters {
         answers.answer("SetQueueAttributes", request.getRequestId(), request.getQueueUrl(), out, queue -> {
             queue.attributes().putAll(request.getAttributesMap());
             return SetQueueAttributesResponse.getDefaultInstance();
-        });
-    }
-
-    @Override
-    public void tagQueue(TagQueueRequest request, StreamObserver<TagQueueResponse> out) {
-        answers.answer("TagQueue", request.getRequestId(), request.getQueueUrl(), out, queue -> {
-            queue.tags().putAll(request.getTagsMap());
-            return TagQueueResponse.getDefaultInstance();
-        });
-    }
-
-    @Override
-    public void untagQueue(UntagQueueRequest request, StreamObserver<UntagQueueResponse> out) {
-        answers.answer("UntagQueue", request.getRequestId(), request.getQueueUrl(), out, queue -> {
-            request.getTagKeysList().forEach(queue.tags()::remove);
-            return UntagQueueResponse.getDefaultInstance();
-        });
-    }
-
-    @Override
-    public void listQueueTags(ListQueueTagsRequest request, StreamObserver<ListQueueTagsResponse> out) {
-        answers.answer(
-                "ListQueueTags",
-                "",
-                request.getQueueUrl(),
-                out,
-                queue -> ListQueueTagsResponse.newBuilder()
-                        .putAllTags(queue.tags())
-                        .build());
-    }
-
-    @Override
-    public void addPermission(AddPermissionRequest request, StreamObserver<AddPermissionResponse> out) {
-        answers.answer("AddPermission", request.getRequestId(), request.getQueueUrl(), out, queue -> {
-            String allowed = request.getAwsAccountIdsList() + " " + request.getActionsList();
-            queue.permissions().put(request.getLabel(), allowed);
-            return AddPermissionResponse.getDefaultInstance();
-        });
-    }
-
-    @Override
-    public void removePermission(RemovePermissionRequest request, StreamObserver<RemovePermissionResponse> out) {
-        answers.answer("RemovePermission", request.getRequestId(), request.getQueueUrl(), out, queue -> {
-            queue.permissions().remove(request.getLabel());
-            return RemovePermissionResponse.getDefaultInstance();
         });
     }
 
@@ -239,47 +170,15 @@ final class FakeQueueService extends FakeDeadLetters {
     }
 
     @Override
-    public void traceMessage(TraceMessageRequest request, StreamObserver<TraceMessageResponse> out) {
-        answers.answer("TraceMessage", "", out, () -> FakeTraces.of(request));
-    }
-
-    @Override
     public StreamObserver<ConsumeRequest> consume(StreamObserver<ConsumeResponse> out) {
         node.note("Consume", "");
         return new FakeConsume(node, cluster, out);
     }
 
-    @Override
-    public void listDeadLetterSourceQueues(
-            ListDeadLetterSourceQueuesRequest request, StreamObserver<ListDeadLetterSourceQueuesResponse> out) {
-        answers.answer("ListDeadLetterSourceQueues", "", out, () -> queues.sources(request));
-    }
-
-    @Override
-    public void startMessageMoveTask(
-            StartMessageMoveTaskRequest request, StreamObserver<StartMessageMoveTaskResponse> out) {
-        answers.answer("StartMessageMoveTask", request.getRequestId(), out, () -> moves.start(request));
-    }
-
-    @Override
-    public void listMessageMoveTasks(
-            ListMessageMoveTasksRequest request, StreamObserver<ListMessageMoveTasksResponse> out) {
-        answers.answer("ListMessageMoveTasks", "", out, () -> moves.list(request));
-    }
-
-    @Override
-    public void cancelMessageMoveTask(
-            CancelMessageMoveTaskRequest request, StreamObserver<CancelMessageMoveTaskResponse> out) {
-        answers.answer("CancelMessageMoveTask", request.getRequestId(), out, () -> moves.cancel(request));
-    }
-
+    /** Shows no messages: a benchmark browses only to learn who leads its queue. */
     @Override
     public void browseMessages(BrowseMessagesRequest request, StreamObserver<BrowseMessagesResponse> out) {
-        answers.answer("BrowseMessages", "", request.getQueueUrl(), out, queue -> FakeBrowses.browse(queue, request));
-    }
-
-    @Override
-    public void searchMessages(SearchMessagesRequest request, StreamObserver<SearchMessagesResponse> out) {
-        answers.answer("SearchMessages", "", request.getQueueUrl(), out, queue -> FakeBrowses.search(queue, request));
+        answers.answer(
+                "BrowseMessages", "", request.getQueueUrl(), out, queue -> BrowseMessagesResponse.getDefaultInstance());
     }
 }
