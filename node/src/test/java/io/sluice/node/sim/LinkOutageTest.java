@@ -140,6 +140,36 @@ final class LinkOutageTest {
     }
 
     @Test
+    void anErrorWhileTheQueueIsLookedUpBlamesNoMessage() {
+        cluster.createQueue("out", 1);
+        cluster.createQueue("far", 0, EXTENDED);
+        cluster.push("out", "far");
+        cluster.remote.replaced.put("GetQueueUrl", Map.entry(400, "{\"__type\": \"InvalidParameterValue\"}"));
+        cluster.send("out", texts(20));
+
+        cluster.pass(5 * 60_000);
+
+        assertThat(cluster.stored("out")).hasSize(20);
+        assertThat(cluster.stored("dead-out")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"InternalError, false", "AccessDenied, true"})
+    void deletionsThatFailAreShownAndStopNoPull(String code, boolean senderFault) {
+        cluster.createQueue("far", 0);
+        cluster.createQueue("in", 0);
+        cluster.send("far", texts(200));
+        String failed = "{\"Failed\": [{\"Id\": \"0\", \"Code\": \"%s\", \"SenderFault\": %s}]}";
+        cluster.remote.replaced.put("DeleteMessageBatch", Map.entry(200, failed.formatted(code, senderFault)));
+
+        cluster.pull("far", "in");
+        cluster.pass(115_000);
+
+        assertThat(cluster.stored("in")).containsExactlyInAnyOrderElementsOf(texts(200));
+        assertThat(cluster.pipes().get(0).lastError()).contains(code);
+    }
+
+    @Test
     void aLinkThatCannotWorkIsRefused() {
         cluster.createQueue("own", 0, EXTENDED);
         cluster.createQueue("strict", 0);

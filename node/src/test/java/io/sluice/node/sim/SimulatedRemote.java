@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,9 @@ final class SimulatedRemote {
 
     Outage outage = Outage.NONE;
     int receives;
+
+    /** By operation, the status and the body of a response that replaces the real call. */
+    final Map<String, Map.Entry<Integer, String>> replaced = new HashMap<>();
 
     /** Changes each response, as another kind of server would word it. */
     UnaryOperator<String> wording = UnaryOperator.identity();
@@ -71,6 +75,10 @@ final class SimulatedRemote {
 
     @SuppressWarnings("unchecked") // generated methods have messages on both sides
     private CompletableFuture<HttpResult> serve(String operation, byte[] body) {
+        Map.Entry<Integer, String> fixed = replaced.get(operation);
+        if (fixed != null) {
+            return CompletableFuture.completedFuture(response(fixed.getKey(), fixed.getValue()));
+        }
         receives += operation.equals("ReceiveMessage") ? 1 : 0;
         var method = (MethodDescriptor<Message, Message>) QueueServiceGrpc.getServiceDescriptor().getMethods().stream()
                 .filter(one -> operation.equals(one.getBareMethodName()))

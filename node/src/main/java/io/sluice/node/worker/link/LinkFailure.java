@@ -8,6 +8,9 @@ final class LinkFailure extends RuntimeException {
     /** The link cannot work until somebody changes it or its queues. */
     static final String MISCONFIGURED = "Misconfigured";
 
+    /** The server has answered a batch of receipts, and has failed some of them. */
+    static final String ENTRY_FAILED = "EntryFailed";
+
     private static final long serialVersionUID = 1L;
 
     private final String code;

@@ -42,6 +42,7 @@ final class RemoteQueue implements LinkTarget {
     private static final long FOUND_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int TEXT_CHARS_MAX = 300;
+    private static final String EXPIRED_RECEIPT = "ReceiptHandleIsInvalid|InvalidParameterValue|.*MessageNotInflight";
 
     private final Parts parts;
     private final Set<HttpClient.Call> receives = new LinkedHashSet<>();
@@ -81,7 +82,7 @@ final class RemoteQueue implements LinkTarget {
         ObjectNode request = JSON.createObjectNode().put("QueueUrl", url);
         request.putArray("AttributeNames").add("QueueId").add("Extensions");
         return call("GetQueueAttributes", request).handle((response, thrown) -> {
-            if (thrown != null && !LinkFailure.of(thrown).code().equals("InvalidAttributeName")) {
+            if (thrown != null && !LinkFailure.of(thrown).code().matches("Invalid(Attribute|Parameter).*")) {
                 throw LinkFailure.of(thrown);
             }
             JsonNode attributes = thrown == null ? response.path("Attributes") : JSON.createObjectNode();
@@ -134,7 +135,7 @@ final class RemoteQueue implements LinkTarget {
         return settle("ChangeMessageVisibilityBatch", receipts, entry -> entry.put("VisibilityTimeout", seconds));
     }
 
-    /** A receipt that the server refuses has expired, and no repeat would change that. */
+    /** A receipt that has expired is no failure. */
     private CompletableFuture<?> settle(String operation, List<String> receipts, Consumer<ObjectNode> more) {
         ObjectNode request = JSON.createObjectNode();
         ArrayNode entries = request.putArray("Entries");
@@ -144,17 +145,21 @@ final class RemoteQueue implements LinkTarget {
         });
         return callQueue(operation, any -> request)
                 .thenAccept(response -> response.path("Failed").forEach(entry -> {
-                    if (!entry.path("SenderFault").asBoolean()) {
+                    if (!entry.path("Code").asText().matches(EXPIRED_RECEIPT)) {
                         throw failure(
-                                "",
+                                LinkFailure.ENTRY_FAILED,
                                 "failed an entry of " + operation + ": "
                                         + entry.path("Code").asText());
                     }
                 }));
     }
 
+    /** A failure to find the queue loses its code, which says nothing of this request. */
     private CompletableFuture<JsonNode> callQueue(String operation, Function<Found, ObjectNode> request) {
-        return find().thenComposeAsync(
+        return find().exceptionally(thrown -> {
+                    throw new LinkFailure("", LinkFailure.of(thrown).text());
+                })
+                .thenComposeAsync(
                         queue -> call(operation, request.apply(queue).put("QueueUrl", queue.url)), parts.serial);
     }
 

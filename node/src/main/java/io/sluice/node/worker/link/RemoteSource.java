@@ -43,7 +43,7 @@ final class RemoteSource implements Source<Message> {
 
     private final Deque<Leased> ready = new ArrayDeque<>();
 
-    /** Receipts whose deletion has failed. Their messages would come again, so nothing is received before they go. */
+    /** Receipts whose deletion got no answer. Their messages would come again, so it receives none meanwhile. */
     private final Deque<List<String>> undeleted = new ArrayDeque<>();
 
     private Runnable changed = () -> {};
@@ -51,6 +51,9 @@ final class RemoteSource implements Source<Message> {
 
     /** Until then it receives one at a time, or the messages behind a rejected one would share all its attempts. */
     private long singlyUntilNanos;
+
+    /** Until then a poll does not clear the last error, because an undeleted message is still to return. */
+    private long errorUntilNanos;
 
     private int deleting;
     private int batchSize = SqsJson.BATCH_MAX;
@@ -61,6 +64,7 @@ final class RemoteSource implements Source<Message> {
         this.context = context;
         this.queue = queue;
         this.singlyUntilNanos = context.nowNanos();
+        this.errorUntilNanos = context.nowNanos();
         this.polls = new CallWindow(context.clockNanos());
     }
 
@@ -105,7 +109,7 @@ final class RemoteSource implements Source<Message> {
             leased.add(batch);
             ready.add(batch);
         }
-        if (messages != null && failing) {
+        if (messages != null && failing && context.nowNanos() - errorUntilNanos >= 0) {
             failing = false;
             context.health().recovered();
         }
@@ -157,7 +161,10 @@ final class RemoteSource implements Source<Message> {
         });
     }
 
-    /** Completes on the executor, with whether it has succeeded. */
+    /**
+     * Completes on the executor, with whether the remote has answered. A message whose entry has failed comes again,
+     * and its key drops it; to repeat that entry until it succeeds could stop the link for ever.
+     */
     private CompletableFuture<Boolean> delete(List<String> receipts) {
         deleting++;
         return queue.delete(receipts)
@@ -166,6 +173,10 @@ final class RemoteSource implements Source<Message> {
                             deleting--;
                             retryNanos = context.nowNanos() + RETRY_NANOS;
                             failed(thrown);
+                            if (thrown != null && LinkFailure.of(thrown).code().equals(LinkFailure.ENTRY_FAILED)) {
+                                errorUntilNanos = context.nowNanos() + TimeUnit.SECONDS.toNanos(2L * LEASE_SECONDS);
+                                return true;
+                            }
                             return thrown == null;
                         },
                         context.serial());
