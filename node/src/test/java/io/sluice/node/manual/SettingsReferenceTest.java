@@ -13,7 +13,7 @@ final class SettingsReferenceTest {
     private static final Pattern KEY = Pattern.compile("(?<indent>[ -]*)(?<name>\\w+): ?(?<value>.*)");
 
     /** The entry of a list that is empty by default is shown in a comment. */
-    private static final String EXAMPLE = "  #   ";
+    private static final String EXAMPLE = "^(  )?#   ";
 
     private static final String HEADER = Manual.tableHeader("key", "default", "description");
     private static final String INTRODUCTION = """
@@ -38,7 +38,7 @@ final class SettingsReferenceTest {
         String section = "";
         String parent = "";
         for (String given : Files.readAllLines(Manual.ROOT.resolve("deploy/config/node.yaml"))) {
-            String line = given.replaceFirst("^" + EXAMPLE, "    ");
+            String line = parent.isEmpty() ? given : given.replaceFirst(EXAMPLE, "    ");
             if (line.strip().startsWith("#")) {
                 comment.append(line.strip().substring(1));
                 continue;
@@ -52,10 +52,14 @@ final class SettingsReferenceTest {
                 section = key.group("name") + ".";
                 page.append(("\n## " + key.group("name") + "\n\n" + description).stripTrailing() + "\n" + HEADER);
             } else if (key.group("indent").length() <= 2) {
+                if (key.group("indent").isEmpty() && !section.isEmpty()) {
+                    section = "";
+                    page.append("\n## " + key.group("name") + "\n" + HEADER);
+                }
                 parent = section + key.group("name");
                 page.append(Manual.row("`" + parent + "`", shown(key.group("value"), false), description));
             } else if (!description.isEmpty()) {
-                String value = shown(key.group("value"), given.startsWith(EXAMPLE) || parent.equals("cluster.members"));
+                String value = shown(key.group("value"), !line.equals(given) || parent.equals("cluster.members"));
                 page.append(Manual.row("`" + parent + "[]." + key.group("name") + "`", value, description));
             }
         }
