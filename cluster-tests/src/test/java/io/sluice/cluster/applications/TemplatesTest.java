@@ -146,6 +146,8 @@ final class TemplatesTest {
 
         sluice("queue", "pipe", "delete", "s-Q", "s-FOld");
         assertThat(sluice(apply)).contains("create pipe s-FNew");
+        Files.writeString(file, template.formatted(filtered));
+        assertThatThrownBy(() -> sluice(apply)).hasMessageContaining("the filter of s-FOld would delete its messages");
     }
 
     private void startDev(Object... more) throws IOException {

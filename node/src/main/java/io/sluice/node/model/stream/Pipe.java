@@ -121,10 +121,15 @@ public record Pipe(
         if (link.isPresent()) {
             return Format.LINKS;
         }
-        if ((fromQueue && !filterPolicy.isEmpty()) || filterPolicy.strip().startsWith("[")) {
+        if (needsQueueFilters(fromQueue, filterPolicy)) {
             return Format.QUEUE_FILTERS;
         }
         return handler.isPresent() || paused ? Format.HANDLER_PIPES : Format.FOURTH;
+    }
+
+    /** Whether a filter needs {@link Format#QUEUE_FILTERS}: that of a queue, or a list of Lambda's patterns. */
+    public static boolean needsQueueFilters(boolean fromQueue, String filter) {
+        return (fromQueue && !filter.isEmpty()) || filter.strip().startsWith("[");
     }
 
     public Pipe withVersion(long version) {

@@ -34,7 +34,7 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         running.stream()
                 .map(PipeClient.Info::definition)
                 .filter(old -> given.stream().noneMatch(pipe -> pipe.name().equals(old.name())))
-                .forEach(old -> tellOfUnnamed(resource, source, old, !given.isEmpty()));
+                .forEach(old -> tellOfUnnamed(resource, source, old, running));
         given.forEach(pipe -> add(resource.name(), source, pipe, running));
     }
 
@@ -50,17 +50,29 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         }
     }
 
-    /** The pipe of a queue deletes what its filter does not match, also what the file's pipes are meant to get. */
+    /** The pipe of a queue deletes what its filter does not match, also what another pipe is meant to get. */
     private void tellOfUnnamed(
-            YamlValue resource, PipeClient.Source source, PipeClient.Definition old, boolean hasOthers) {
+            YamlValue resource, PipeClient.Source source, PipeClient.Definition other, List<PipeClient.Info> running) {
         boolean ofQueue = source.stream().isEmpty();
-        String delete =
-                "sluice " + (ofQueue ? "queue" : "stream") + " pipe delete " + resource.name() + " " + old.name();
-        boolean deletes = ofQueue && !old.filterPolicy().isEmpty();
-        String fact = "also has the pipe " + old.name()
-                + (deletes ? ", which deletes the messages that its filter does not match" : ", which stays");
-        resource.require(!(deletes && hasOthers), fact + "; name it in the file, or first run: " + delete);
-        plan.warn(resource, fact + "; to remove it: " + delete);
+        boolean deletes = ofQueue && !other.filterPolicy().isEmpty();
+        String fact = "also has the pipe " + other.name()
+                + (deletes ? ", which deletes the messages that its filter does not match" : "");
+        String remedy =
+                "sluice %s pipe delete %s %s".formatted(ofQueue ? "queue" : "stream", resource.name(), other.name());
+        for (YamlValue pipe : resource.member("pipes").members()) {
+            Optional<PipeClient.Definition> before = running.stream()
+                    .map(PipeClient.Info::definition)
+                    .filter(one -> one.name().equals(pipe.name()))
+                    .findFirst();
+            boolean getsFilter = ofQueue
+                    && pipe.member("filter").isGiven()
+                    && before.map(one -> one.filterPolicy().isEmpty()).orElse(true);
+            resource.require(
+                    !getsFilter && !(deletes && before.isEmpty()),
+                    fact + (getsFilter ? ", and the filter of " + pipe.name() + " would delete its messages" : "")
+                            + "; give each its own queue, or first run: " + remedy);
+        }
+        plan.warn(resource, fact + "; to remove it: " + remedy);
     }
 
     private void add(String sourceName, PipeClient.Source source, YamlValue given, List<PipeClient.Info> running) {

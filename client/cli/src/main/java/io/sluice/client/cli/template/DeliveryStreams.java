@@ -33,6 +33,12 @@ record DeliveryStreams(Resources resources) {
             added.set("stream", stream, resources.nameIn(Kind.STREAM, stream)).set("from", stream, "latest");
         }
         addDestination(added, found.orElseThrow());
+        if (found.orElseThrow().member("EndpointConfiguration").has("AccessKey")) {
+            resources.note(
+                    resource,
+                    "needs its key: sluice firehose set " + resources.stack.nameOf(resource, Kind.DELIVERY_STREAM)
+                            + " --access-key @FILE");
+        }
         return true;
     }
 
@@ -44,12 +50,26 @@ record DeliveryStreams(Resources resources) {
             return Optional.of("Sluice compresses only with GZIP");
         }
         Value conversion = destination.member("DataFormatConversionConfiguration");
-        if (isEnabled(conversion, true)
-                && !conversion
-                        .member("OutputFormatConfiguration")
-                        .member("Serializer")
-                        .has("ParquetSerDe")) {
-            return Optional.of("Sluice converts only to Parquet");
+        if (isEnabled(conversion, true)) {
+            if (!conversion
+                    .member("OutputFormatConfiguration")
+                    .member("Serializer")
+                    .member("ParquetSerDe")
+                    .isGiven()) {
+                return Optional.of("Sluice converts only to Parquet");
+            }
+            if (!readsByDefault(conversion.member("InputFormatConfiguration").member("Deserializer"))) {
+                return Optional.of("only Firehose's API takes the options of its Deserializer");
+            }
+        }
+        if (destination.name().equals(ENDPOINT)
+                && (destination.member("S3BackupMode").textOr("").equals("AllData")
+                        || !destination
+                                .member("RequestConfiguration")
+                                .member("CommonAttributes")
+                                .positions()
+                                .isEmpty())) {
+            return Optional.of("only Firehose's API takes CommonAttributes and the S3BackupMode AllData");
         }
         for (Value processor : processors(destination)) {
             String type = processor.member("Type").text();
@@ -65,6 +85,18 @@ record DeliveryStreams(Resources resources) {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean readsByDefault(Value deserializer) {
+        Value openX = deserializer.member("OpenXJsonSerDe");
+        return openX.member("CaseInsensitive").flagOr(true)
+                && !openX.member("ConvertDotsInJsonKeysToUnderscores").flagOr(false)
+                && openX.member("ColumnToJsonKeyMappings").members().isEmpty()
+                && deserializer
+                        .member("HiveJsonSerDe")
+                        .member("TimestampFormats")
+                        .elements()
+                        .isEmpty();
     }
 
     /** A resource file has other defaults than AWS, so all are named. */

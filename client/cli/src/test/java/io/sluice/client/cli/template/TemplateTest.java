@@ -220,6 +220,32 @@ final class TemplateTest {
         assertThat(file(result).path("queues").fieldNames()).toIterable().containsExactly("shop-Q", "dead", "far");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            OpenXJsonSerDe: {}                                        | {}                  | true
+            OpenXJsonSerDe: {}                                        | !Ref 'AWS::NoValue' | false
+            OpenXJsonSerDe: {ColumnToJsonKeyMappings: {ts: time}}     | {}                  | false
+            OpenXJsonSerDe: {ConvertDotsInJsonKeysToUnderscores: yes} | {}                  | false
+            OpenXJsonSerDe: {CaseInsensitive: false}                  | {}                  | false
+            HiveJsonSerDe: {TimestampFormats: [millis]}               | {}                  | false
+            """)
+    void aDeliveryStreamWhoseFilesWouldDifferIsSkipped(String deserializer, String parquet, boolean taken) {
+        Translation result = translate("""
+                Resources:
+                  D:
+                    Type: AWS::KinesisFirehose::DeliveryStream
+                    Properties:
+                      ExtendedS3DestinationConfiguration:
+                        BucketARN: 'arn:aws:s3:::lake'
+                        DataFormatConversionConfiguration:
+                          SchemaConfiguration: {DatabaseName: web, TableName: clicks}
+                          InputFormatConfiguration: {Deserializer: {%s}}
+                          OutputFormatConfiguration: {Serializer: {ParquetSerDe: %s}}
+                """.formatted(deserializer, parquet));
+
+        assertThat(file(result).path("firehose").has("shop-D")).isEqualTo(taken);
+    }
+
     @Test
     void aBuiltTemplateIsNamedAfterItsApplication() {
         assertThat(new TemplateOptions().stackOf(Path.of("/src/shop/.aws-sam/build/template.yaml")))
