@@ -27,7 +27,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
  * Checks the requests of other nodes, and hands them to this node's replicas. Ratis takes the replica's lock for each,
- * and may sync under it, so they leave the event loop. Each replica has two executors: one for what changes its log, and
+ * and may sync under it, so they leave the event loop. A replica has two executors: one for what changes its log, and
  * one for heartbeats and votes.
  */
 final class RaftRequests implements RequestHandler {

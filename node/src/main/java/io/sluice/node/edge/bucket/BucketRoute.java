@@ -40,7 +40,8 @@ public record BucketRoute(boolean toTopic, String name, QueryParams filters) {
     /** Those of S3 and of MinIO. */
     private static final Pattern EVENT = Pattern.compile("ObjectCreated(:(Put|Post|Copy|CompleteMultipartUpload))?"
             + "|ObjectRemoved(:(Delete|DeleteMarkerCreated))?"
-            + "|(Object(Accessed|Acl|Restore|Tagging|Transition)|Lifecycle\\w+|Replication)(:\\w+)?");
+            + "|(Object(Accessed|Acl|Restore|Tagging|Transition)|Lifecycle\\w+|Replication)(:\\w+)?"
+            + "|IntelligentTiering|ReducedRedundancyLostObject");
 
     private static final int RECORDS_MAX = 100;
 
@@ -120,7 +121,8 @@ public record BucketRoute(boolean toTopic, String name, QueryParams filters) {
             if (!EVENT.matcher(wanted).matches()) {
                 throw new ApiFailure(
                         ErrorShape.VALIDATION,
-                        "S3 has no event " + Ascii.truncate(wanted, 60, "...") + "; an example is s3:ObjectCreated:*.");
+                        "Sluice knows no event " + Ascii.truncate(wanted, 60, "...")
+                                + "; an example is s3:ObjectCreated:*.");
             }
         }
     }

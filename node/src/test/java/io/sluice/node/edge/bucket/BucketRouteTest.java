@@ -97,7 +97,7 @@ final class BucketRouteTest {
         assertThatThrownBy(() -> bodies("prefx=a", MINIO.formatted("ObjectCreated:Put")))
                 .hasMessageContaining("prefix");
         assertThatThrownBy(() -> bodies("events=s3:ObjectCreate:*", MINIO.formatted("ObjectCreated:Put")))
-                .hasMessageContaining("S3 has no event ObjectCreate;");
+                .hasMessageContaining("knows no event ObjectCreate;");
     }
 
     @Test
