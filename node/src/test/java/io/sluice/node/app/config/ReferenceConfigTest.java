@@ -29,7 +29,7 @@ class ReferenceConfigTest {
     void everyKeyStandsInTheReferenceUnderAComment() throws IOException {
         // The element of a list that is empty by default is shown in a comment.
         List<String> lines = Files.readAllLines(REFERENCE).stream()
-                .map(line -> line.replaceFirst("^  #   ", ""))
+                .map(line -> line.replaceFirst("^(  )?#   ", ""))
                 .toList();
 
         List<String> bare = new ArrayList<>();
