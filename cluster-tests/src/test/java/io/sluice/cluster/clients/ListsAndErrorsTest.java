@@ -9,6 +9,7 @@ import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.SharedCluster;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,23 @@ final class ListsAndErrorsTest {
                         .containsPattern("^NAME +BACKLOG +BYTES +AGE +RATE\n")
                         .containsPattern("(?m)^listed +" + backlog + " +[\\d.]+ \\w*B .*/s$"));
         assertThat(operator.run(kind + " list")).contains("listed").doesNotContain("BACKLOG");
+    }
+
+    @Test
+    void eachCauseOfAFailedSendIsToldOnce() {
+        operator.run("queue create tiny-messages -a MaximumMessageSize=1024");
+        String large = "x".repeat(2_000);
+
+        assertThat(operator.attempt("send tiny-messages " + large + " " + large + " a" + Character.toString(1))
+                        .output())
+                .containsOnlyOnce("1024")
+                .contains("2 messages were not sent")
+                .containsIgnoringCase("character");
+    }
+
+    @Test
+    void theStatusShowsTheRoomOnEachDisk() {
+        assertThat(operator.run("status")).containsPattern("room on disk: n1 [\\d.]+ [MGT]iB, n2 ");
     }
 
     @ParameterizedTest

@@ -33,7 +33,8 @@ final class HelpTest {
     @Test
     void theVerbsAreListedInSections() {
         assertThat(help("help"))
-                .containsSubsequence("Run Sluice on this machine:", "  dev ", "Use a queue:", "  send ", "--endpoints");
+                .containsSubsequence("Run Sluice on this machine:", "  dev ", "Use a queue:", "  send ", "--endpoints")
+                .doesNotContain("%n");
     }
 
     @Test

@@ -59,7 +59,8 @@ public final class StatusCommand implements Callable<Integer> {
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + slowDisks(nodes)
-                            + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets) + "\n\n"
+                            + freeSpace(nodes) + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets)
+                            + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
             boolean healthy = readiness.ready() && slowDisks(nodes).isEmpty();
@@ -90,6 +91,14 @@ public final class StatusCommand implements Callable<Integer> {
                 .map(node -> "\n\n" + node.nodeId() + " gives up its leaderships, because its disk is slow: "
                         + node.slowDisk())
                 .collect(Collectors.joining());
+    }
+
+    private static String freeSpace(ClusterInfo cluster) {
+        String amounts = cluster.nodes().stream()
+                .filter(node -> node.disk().freeBytes() > 0 && !node.disk().isLow())
+                .map(node -> node.nodeId() + " " + Sizes.rounded(node.disk().freeBytes()))
+                .collect(Collectors.joining(", "));
+        return amounts.isEmpty() ? "" : "\n\nroom on disk: " + amounts;
     }
 
     private static String lowDisks(ClusterInfo cluster) {

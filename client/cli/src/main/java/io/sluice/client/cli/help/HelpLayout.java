@@ -22,6 +22,7 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Lays out the help: the verbs in sections, a verb's own options as they are declared, and then its examples. */
 public final class HelpLayout {
@@ -99,8 +100,13 @@ public final class HelpLayout {
                 new Help.Column(
                         help.commandSpec().usageMessage().width() - nameWidth - 2, 2, Help.Column.Overflow.WRAP));
         commands.forEach((name, verb) ->
-                table.addRowValues(name, verb.commandSpec().usageMessage().description()[0]));
+                table.addRowValues(name, summary(verb.commandSpec().usageMessage())));
         return table.toString();
+    }
+
+    /** Picocli's own command {@code help} has its summary as a header. */
+    private static String summary(UsageMessageSpec usage) {
+        return usage.header().length > 0 ? usage.header()[0] : usage.description()[0];
     }
 
     private static String arguments(Help help) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -181,17 +182,20 @@ public final class SendCommand implements Callable<Integer> {
         report(refusals);
     }
 
-    /** Tells each cause once. If nothing was sent, the first one ends the command. */
+    /** Tells each cause once. If nothing was sent, the last one ends the command. */
     private void report(List<SluiceException> refusals) {
-        if (sent == 0 && !refusals.isEmpty()) {
-            throw refusals.get(0);
-        }
-        refusals.stream()
+        Map<String, Long> counts = refusals.stream()
                 .collect(Collectors.groupingBy(
-                        trouble -> String.valueOf(trouble.getMessage()), LinkedHashMap::new, Collectors.counting()))
-                .forEach((cause, count) -> cluster.err()
-                        .println("sluice: " + (count == 1 ? "a message was" : count + " messages were") + " not sent: "
-                                + cause));
+                        trouble -> String.valueOf(trouble.getMessage()), LinkedHashMap::new, Collectors.counting()));
+        Optional<SluiceException> last =
+                refusals.stream().reduce((earlier, later) -> later).filter(any -> sent == 0);
+        last.ifPresent(trouble -> counts.remove(String.valueOf(trouble.getMessage())));
+        counts.forEach((cause, count) -> cluster.err()
+                .println("sluice: " + (count == 1 ? "a message was" : count + " messages were") + " not sent: "
+                        + cause));
+        if (last.isPresent()) {
+            throw last.get();
+        }
     }
 
     private void answered(SentMessage message) {

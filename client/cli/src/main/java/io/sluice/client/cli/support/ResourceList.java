@@ -23,7 +23,8 @@ public final class ResourceList {
             negatable = true,
             defaultValue = "${sys:sluice.terminal:-false}",
             fallbackValue = "true",
-            description = "Shows backlog, bytes, the backlog's age and arrivals a second (default: on a terminal).")
+            description = "Shows backlog, bytes, the backlog's age and arrivals a second (default: on a terminal)."
+                    + " A stream's backlog is that of its slowest consumer group.")
     private boolean detailed;
 
     /** Returns the table for these names, or {@code plain} if it is not wanted or the cluster has no figures. */
