@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.SetPipePausedRequest;
@@ -57,12 +57,19 @@ final class PipeSimulationTest {
     @ParameterizedTest
     @EnumSource
     void aPlantedBugIsCaught(PlantedBug bug) {
-        assertThatThrownBy(() -> LongStream.rangeClosed(1, 8).forEach(seed -> {
-                    PipeSimulation simulation = new PipeSimulation(seed);
-                    simulation.cluster.mistake = command -> bug.apply(command, simulation.cluster.router.random);
-                    simulation.runWithFaults();
-                }))
-                .hasMessageContaining(bug.noticedAs);
+        // With some seeds another check notices the bug first.
+        assertThat(LongStream.rangeClosed(1, 8)
+                        .anyMatch(seed -> failure(bug, seed).contains(bug.noticedAs)))
+                .as(bug.noticedAs)
+                .isTrue();
+    }
+
+    /** Empty if the run passes. */
+    private static String failure(PlantedBug bug, long seed) {
+        PipeSimulation simulation = new PipeSimulation(seed);
+        simulation.cluster.mistake = command -> bug.apply(command, simulation.cluster.router.random);
+        Throwable thrown = catchThrowable(simulation::runWithFaults);
+        return thrown == null ? "" : String.valueOf(thrown.getMessage());
     }
 
     @Test
