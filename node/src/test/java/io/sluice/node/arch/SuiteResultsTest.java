@@ -42,6 +42,20 @@ final class SuiteResultsTest {
     }
 
     @Test
+    void aParameterizedClassCountsByItsXmlReport() throws Exception {
+        for (int failures : List.of(0, 1)) {
+            String name = "a.Failures" + failures + "Test";
+            report(name, "0, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 5.0 s");
+            Files.writeString(
+                    reports.resolve("TEST-" + name + ".xml"),
+                    "<testsuite name=\"%s\" tests=\"4\" errors=\"0\" skipped=\"0\" failures=\"%d\">\n"
+                            .formatted(name, failures));
+        }
+
+        assertThat(results()).filteredOn(line -> line.startsWith("passed")).containsExactly("passed 5 a.Failures0Test");
+    }
+
+    @Test
     void aReportThatWasCutOffIsNoResult() throws Exception {
         Files.writeString(reports.resolve("a.CutTest.txt"), "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Ti");
 
