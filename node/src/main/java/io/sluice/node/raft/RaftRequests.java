@@ -4,6 +4,7 @@ import io.sluice.node.model.Generation;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.link.RequestHandler;
 import io.sluice.node.raft.link.SerialExecutors;
+import io.sluice.node.raft.ratis.CommitGuard;
 import io.sluice.node.raft.ratis.ConfigurationGuard;
 import io.sluice.node.raft.ratis.Elections;
 import io.sluice.node.raft.ratis.GroupIds;
@@ -85,7 +86,9 @@ final class RaftRequests implements RequestHandler {
             // Heartbeats always pass, so no election starts and the leader does not step down.
             return hasEntries(append) && machine.refusesAppends()
                     ? refusal("the replica has too many entries to apply")
-                    : configurations.append(replica, append).thenApply(reply -> ResponseFilter.filter(replica, reply));
+                    : configurations
+                            .append(replica, CommitGuard.limit(append))
+                            .thenApply(reply -> ResponseFilter.filter(replica, reply));
         }
         if (request instanceof InstallSnapshotRequestProto install) {
             requireGeneration(replica, install.getLeaderTerm());

@@ -103,6 +103,45 @@ final class LateRequestsTest {
         assertThat(refusal.getServerReply().getCallId()).isNegative();
     }
 
+    @Test
+    void aHeartbeatWithoutAPreviousEntryLeavesTheFirstEntryReplaceable() {
+        exchange(
+                RaftServerProtocolServiceGrpc.getAppendEntriesMethod(),
+                fromNewLeader().build());
+
+        assertThat(replica.getRaftLog().getLastCommittedIndex()).isNegative();
+        assertThat(append(TERM + 1, 0).getMatchIndex()).isZero();
+    }
+
+    @Test
+    void anAppendFromTheStartOfTheLogCommitsNoEntryAfterItsOwn() {
+        var entry = LogEntryProto.newBuilder().setTerm(TERM).setIndex(3);
+        entry.getMetadataEntryBuilder().setCommitIndex(-1);
+        var uncommitted = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(TERM)
+                .setLeaderCommit(-1)
+                .setPreviousLog(TermIndex.valueOf(TERM, 2).toProto())
+                .addEntries(entry);
+        exchange(RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), uncommitted.build());
+        var repeated = fromNewLeader();
+        for (int index = 0; index <= 2; index++) {
+            repeated.addEntries(configuration(TERM, index));
+        }
+
+        exchange(RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), repeated.build());
+
+        assertThat(replica.getRaftLog().getLastCommittedIndex()).isEqualTo(2);
+    }
+
+    /** That leader has committed more entries than the follower has. */
+    private AppendEntriesRequestProto.Builder fromNewLeader() {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(TERM + 1)
+                .setLeaderCommit(9);
+    }
+
     private AppendEntriesReplyProto append(long term, long index) {
         var request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header())
