@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A first start goes on where the one before it was killed. */
@@ -58,11 +59,13 @@ final class InterruptedStartTest {
     }
 
     @Test
-    void noNodeOfANewClusterIsReadyBeforeAllHaveADataTablet(@TempDir Path directory) throws IOException {
+    void noNodeOfANewClusterIsReadyBeforeAllHaveADataTablet(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (Cluster cluster = Cluster.prepare(ClusterPlan.ofThree(), directory, "n")) {
             cluster.nodes().forEach(NodeProcess::start);
 
-            await().atMost(Cluster.HEALTHY_WITHIN)
+            await("a ready node, see " + directory)
+                    .atMost(Cluster.HEALTHY_WITHIN)
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> cluster.nodes().stream().anyMatch(cluster::isReady));
 

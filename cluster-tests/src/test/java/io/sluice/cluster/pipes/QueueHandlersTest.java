@@ -323,7 +323,7 @@ final class QueueHandlersTest extends HandlerCluster {
                 "--url http://127.0.0.1:1/ --max-attempts 3",
                 "RedrivePolicy",
                 "--url http://127.0.0.1:1/ --filter {}",
-                "has a filter",
+                "Empty objects are not allowed",
                 "other",
                 "needs a handler");
 

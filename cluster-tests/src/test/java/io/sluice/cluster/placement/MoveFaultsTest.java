@@ -33,8 +33,10 @@ final class MoveFaultsTest {
     private static final List<String> STEPS =
             List.of("", "created a replica of t1", "changing voters tablet=t1", "ended a move tablet=t1");
 
+    /** A node that keeps restarting for that long would lose its replicas, and the test restarts one often. */
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.of(() -> ClusterPlan.of(5));
+    static final ClusterExtension CLUSTER =
+            ClusterExtension.of(() -> ClusterPlan.of(5).with("SLUICE_CLUSTER_REPAIR_AFTER", "1h"));
 
     private final Cluster cluster = CLUSTER.get();
     private final Operator operator = new Operator(cluster);
