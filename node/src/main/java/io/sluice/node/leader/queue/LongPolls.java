@@ -46,6 +46,7 @@ final class LongPolls {
     private final Map<RequestId, Poll> newest = new HashMap<>();
 
     private Effect.Level level;
+    private boolean updated;
     private long claimed;
     private @Nullable Timeout dueTimeout;
     private long dueTimeoutMillis = Long.MAX_VALUE;
@@ -155,6 +156,17 @@ final class LongPolls {
         List<Poll> through;
         synchronized (this) {
             level = newest;
+            updated = true;
+            through = admit();
+        }
+        through.forEach(this::go);
+    }
+
+    /** Applies the level from the start of the term, unless there was an update. An early poll read only part of it. */
+    void recover(Effect.Level read) {
+        List<Poll> through;
+        synchronized (this) {
+            level = updated ? level : read;
             through = admit();
         }
         through.forEach(this::go);

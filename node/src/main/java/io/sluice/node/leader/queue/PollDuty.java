@@ -51,7 +51,7 @@ public final class PollDuty implements Duty {
     @Override
     public void recover(Effect effect) {
         if (effect instanceof Effect.Level level) {
-            queues.computeIfAbsent(level.resource(), any -> polls(level));
+            queues.computeIfAbsent(level.resource(), any -> polls(level)).recover(level);
         }
     }
 
