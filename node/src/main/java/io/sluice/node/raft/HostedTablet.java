@@ -374,10 +374,12 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
      */
     void reconcile() {
         RaftServer.Division division = stateMachine.division();
+        // Read before the role: otherwise a leader that is deposed in between looks like one that is just elected.
+        boolean knownToLead = notifier.leading();
         boolean leads = division != null && division.getInfo().isLeader();
-        if (notifier.leading() && !leads) {
+        if (knownToLead && !leads) {
             notifier.lost(this::leadLost);
-        } else if (division != null && leads && division.getInfo().isLeaderReady() && !notifier.leading()) {
+        } else if (division != null && leads && division.getInfo().isLeaderReady() && !knownToLead) {
             notifier.ready(division.getInfo().getCurrentTerm());
         }
     }

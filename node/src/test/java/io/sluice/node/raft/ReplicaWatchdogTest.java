@@ -96,6 +96,9 @@ final class ReplicaWatchdogTest {
             over.set(true);
         }
         checking.forEach(CompletableFuture::join);
+        assertThat(cluster.host(leader).leads(TABLET))
+                .as("the deposed node leads")
+                .isFalse();
     }
 
     private static void checkUntil(AtomicBoolean over, RaftHost host) {
