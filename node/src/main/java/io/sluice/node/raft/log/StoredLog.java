@@ -95,11 +95,11 @@ public record StoredLog(Path directory) {
         }
     }
 
-    private static long start(LogSegmentPath file) {
+    static long start(LogSegmentPath file) {
         return Long.parseLong(bounds(file)[0]);
     }
 
-    private static boolean isOpen(LogSegmentPath file) {
+    static boolean isOpen(LogSegmentPath file) {
         return bounds(file).length == 1;
     }
 
