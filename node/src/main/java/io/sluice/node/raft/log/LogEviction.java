@@ -7,7 +7,7 @@ import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 /**
  * Removes applied entries from the heap. Ratis would keep up to two log files of them for each tablet, which each
  * garbage collection copies. A leader keeps only what a responsive follower lacks: one that was away is served from
- * the disk.
+ * the disk. Also ends a file that has many entries, so that their index can be purged ({@link LogIndex}).
  */
 public final class LogEviction {
     /** A follower that is silent for so long beyond an election timeout is not waited for. */
@@ -16,11 +16,18 @@ public final class LogEviction {
     /** Under load, entries that waited for the periodic run would survive collections, and make the heap grow. */
     private static final long STEP_BYTES = 1 << 20;
 
+    private static final int ENTRIES_BETWEEN_FILE_CHECKS = 100;
+
+    private int entriesSinceFileCheck;
     private long bytesSinceStep;
     private long indexAtStep = -1;
 
     /** For the thread that applies. The last step's entries stay, because a next leader may have to send them. */
     public void applied(RaftServer.Division division, long index, int bytes) {
+        if (++entriesSinceFileCheck == ENTRIES_BETWEEN_FILE_CHECKS) {
+            entriesSinceFileCheck = 0;
+            CachedEntries.closeFileAt(division.getRaftLog(), LogIndex.FILE_ENTRIES_MAX - ENTRIES_BETWEEN_FILE_CHECKS);
+        }
         bytesSinceStep += bytes;
         if (bytesSinceStep >= STEP_BYTES) {
             run(division, indexAtStep);

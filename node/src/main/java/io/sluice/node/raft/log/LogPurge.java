@@ -25,7 +25,7 @@ public final class LogPurge {
             throws IOException {
         List<LogRetention.Segment> closed = LogRetention.segments(log);
         retention
-                .lastPurgeable(closed, flushedIndex, Follower.of(division.getInfo()))
+                .lastPurgeable(closed, flushedIndex, Follower.of(division.getInfo()), LogIndex.keptEntriesMax(division))
                 .ifPresent(last -> {
                     // Ratis logs failures itself.
                     var unused = run(

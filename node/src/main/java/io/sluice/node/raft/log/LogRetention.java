@@ -20,12 +20,10 @@ import java.util.stream.Stream;
  * short absences, limited by entries and bytes. A leader keeps more while a responsive follower still lacks it, and
  * keeps the entries after a checkpoint that is being sent: otherwise the follower would need another checkpoint right
  * after this one. The additional log has its own limit in bytes, and is dropped when the disk is nearly full. Only
- * whole closed segments are deleted. Thread-safe.
+ * whole closed segments are deleted, and never the one with the last flushed entry: it may be the last of the log, and
+ * {@link LogGuard} takes an empty log for a lost one. Thread-safe.
  */
 public final class LogRetention {
-    /** Maximum number of entries kept for followers. Ratis uses about 150 bytes of heap per entry on disk. */
-    static final long FOLLOWERS_ENTRIES_MAX = 250_000;
-
     /** Remembered positions of served checkpoints; a node serves two at a time. */
     private static final int CHECKPOINTS_MAX = 16;
 
@@ -98,8 +96,10 @@ public final class LogRetention {
      * @param closed the closed segments in log order
      * @param flushed index up to which the rows are on disk
      * @param followers the leader's followers; empty on a replica that does not lead
+     * @param keptEntriesMax flushed entries for whose index the heap has room
      */
-    synchronized OptionalLong lastPurgeable(List<Segment> closed, long flushed, List<Follower> followers) {
+    synchronized OptionalLong lastPurgeable(
+            List<Segment> closed, long flushed, List<Follower> followers, long keptEntriesMax) {
         if (closed.isEmpty()) {
             keepsMore = false;
             return OptionalLong.empty();
@@ -112,12 +112,11 @@ public final class LogRetention {
         for (int i = closed.size() - 1; i >= 0; i--) {
             Segment segment = closed.get(i);
             bytes += segment.bytes();
-            if (segment.last() > flushed || isUsual(segment, flushed, bytes)) {
+            boolean fitsHeap = flushed - segment.last() < keptEntriesMax;
+            if (segment.last() >= flushed || (fitsHeap && isUsual(segment, flushed, bytes))) {
                 continue;
             }
-            if (segment.last() < lacked
-                    || segment.last() <= flushed - FOLLOWERS_ENTRIES_MAX
-                    || bytes > limits.logBytesForFollowers()) {
+            if (segment.last() < lacked || !fitsHeap || bytes > limits.logBytesForFollowers()) {
                 keepsMore = more;
                 return OptionalLong.of(segment.last());
             }
@@ -158,7 +157,7 @@ public final class LogRetention {
     /** Deletes unneeded segments before the log is opened, because Ratis reads the whole log at startup. */
     public void trim(Path log, long flushed) throws IOException {
         List<Segment> closed = segments(log);
-        OptionalLong last = lastPurgeable(closed, flushed, List.of());
+        OptionalLong last = lastPurgeable(closed, flushed, List.of(), Long.MAX_VALUE);
         if (last.isPresent()) {
             for (Segment segment : closed) { // oldest first, so that a crash leaves no gap
                 if (segment.last() <= last.getAsLong()) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,28 +28,33 @@ class LogRetentionTest {
 
     @Test
     void keepsSoManyEntriesBelowTheFlush() {
-        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, List.of())).hasValue(799);
+        assertThat(lastPurgeable(log(0, 10), FLUSHED, List.of())).hasValue(799);
         assertThat(retention.keepsMore()).isFalse();
     }
 
     @Test
     void keepsNoMoreBytesThanAllowedHoweverFewEntriesTheyAre() {
-        assertThat(retention(1_000_000, 50).lastPurgeable(log(0, 10), FLUSHED, List.of()))
+        assertThat(retention(1_000_000, 50).lastPurgeable(log(0, 10), FLUSHED, List.of(), Long.MAX_VALUE))
                 .hasValue(499);
     }
 
     @Test
     void keepsWhatIsNotFlushed() {
-        assertThat(retention.lastPurgeable(log(0, 10), 98, List.of())).isEmpty();
-        assertThat(retention.lastPurgeable(log(0, 10), 399, List.of())).hasValue(399);
+        assertThat(lastPurgeable(log(0, 10), 98, List.of())).isEmpty();
+        assertThat(lastPurgeable(log(0, 10), 400, List.of())).hasValue(399);
+    }
+
+    @Test
+    void keepsTheLastFlushedEntrySoThatTheLogIsNeverEmpty() {
+        assertThat(retention(0, 0).lastPurgeable(log(0, 4), 399, List.of(), 0)).hasValue(299);
     }
 
     @Test
     void keepsWhatAFollowerLacksWhileItAnswers() {
-        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, List.of(follower(0, 450))))
+        assertThat(lastPurgeable(log(0, 10), FLUSHED, List.of(follower(0, 450))))
                 .hasValue(399);
         assertThat(retention.keepsMore()).isTrue();
-        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, List.of(follower(SILENT_MILLIS_MAX + 1, 450))))
+        assertThat(lastPurgeable(log(0, 10), FLUSHED, List.of(follower(SILENT_MILLIS_MAX + 1, 450))))
                 .hasValue(799);
     }
 
@@ -57,9 +63,9 @@ class LogRetentionTest {
         retention.checkpointGiven(620);
         List<Follower> behind = List.of(follower(0, 5), follower(0, 1_040));
 
-        assertThat(retention.lastPurgeable(log(3, 10), FLUSHED, behind)).hasValue(599);
-        assertThat(retention.lastPurgeable(log(6, 10), FLUSHED, behind)).isEmpty();
-        assertThat(retention.lastPurgeable(log(6, 10), FLUSHED, List.of(follower(0, 1_045))))
+        assertThat(lastPurgeable(log(3, 10), FLUSHED, behind)).hasValue(599);
+        assertThat(lastPurgeable(log(6, 10), FLUSHED, behind)).isEmpty();
+        assertThat(lastPurgeable(log(6, 10), FLUSHED, List.of(follower(0, 1_045))))
                 .as("once nobody is behind the log")
                 .hasValue(799);
     }
@@ -67,19 +73,24 @@ class LogRetentionTest {
     @Test
     void keepsForFollowersNoMoreEntriesThanTheHeapBears() {
         List<Follower> lacking = List.of(follower(0, 350));
-        long most = 299 + LogRetention.FOLLOWERS_ENTRIES_MAX;
 
-        assertThat(retention.lastPurgeable(log(0, 5), most, lacking)).hasValue(299);
-        assertThat(retention.lastPurgeable(log(3, 5), most + 100, lacking)).hasValue(399);
+        assertThat(retention.lastPurgeable(log(0, 5), 999, lacking, 601)).hasValue(299);
+        assertThat(retention.lastPurgeable(log(0, 5), 999, lacking, 600)).hasValue(399);
+    }
+
+    @Test
+    void noSettingKeepsMoreEntriesThanTheHeapBears() {
+        assertThat(retention(1_000_000, 1_000).lastPurgeable(log(0, 10), 999, List.of(), 600))
+                .hasValue(399);
     }
 
     @Test
     void keepsForFollowersNoMoreBytesThanAllowedAndNothingOnAFullDisk() {
         List<Follower> lacking = List.of(follower(0, 10));
 
-        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, lacking)).hasValue(199);
+        assertThat(lastPurgeable(log(0, 10), FLUSHED, lacking)).hasValue(199);
         diskLow.set(true);
-        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, lacking)).hasValue(799);
+        assertThat(lastPurgeable(log(0, 10), FLUSHED, lacking)).hasValue(799);
         assertThat(retention.keepsMore()).isFalse();
     }
 
@@ -97,6 +108,10 @@ class LogRetentionTest {
             assertThat(left.map(path -> path.getFileName().toString()))
                     .containsExactlyInAnyOrder("log_800-899", "log_900-999", "log_inprogress_1000", "raft-meta");
         }
+    }
+
+    private OptionalLong lastPurgeable(List<LogRetention.Segment> closed, long flushed, List<Follower> followers) {
+        return retention.lastPurgeable(closed, flushed, followers, Long.MAX_VALUE);
     }
 
     private LogRetention retention(long entries, long bytes) {

@@ -45,6 +45,30 @@ public final class CachedEntries {
         }
     }
 
+    /**
+     * Closes the open file if it has so many entries. The next append begins a new one. Ratis has no method for that,
+     * but it closes a file that it truncates. So this adds a placeholder to the index alone, and truncates it. Under
+     * the lock no reader of the log sees the placeholder, and the file loses nothing.
+     */
+    public static void closeFileAt(RaftLog raftLog, int entries) {
+        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
+        SegmentedRaftLogCache files = log.getRaftLogCache();
+        AutoCloseableLock lock = log.writeLock();
+        try (lock) {
+            LogSegment open = files.getOpenSegment();
+            if (log.isOpened() && open != null && open.numOfEntries() >= entries) {
+                TermIndex last = open.getLastTermIndex();
+                LogEntryProto placeholder = LogEntryProto.newBuilder()
+                        .setTerm(last.getTerm())
+                        .setIndex(last.getIndex() + 1)
+                        .build();
+                files.appendEntry(placeholder, LogSegment.Op.WRITE_CACHE_WITHOUT_STATE_MACHINE_CACHE);
+                // If this fails, Ratis fails the next write of the log too.
+                var unused = log.truncateImpl(placeholder.getIndex());
+            }
+        }
+    }
+
     /** Whether reading this entry would load its whole file. */
     public static boolean isOnlyOnDisk(RaftLog raftLog, long index) {
         LogSegment file = ((SegmentedRaftLog) raftLog).getRaftLogCache().getSegment(index);
