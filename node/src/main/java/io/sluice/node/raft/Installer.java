@@ -9,6 +9,7 @@ import io.sluice.node.raft.api.CheckpointSource;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.TabletStore;
+import io.sluice.node.raft.ratis.LinkTransport;
 import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
@@ -20,9 +21,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -291,12 +292,15 @@ final class Installer {
                 .setLeaderTerm(term)
                 .setNotification(NotificationProto.newBuilder().setFirstAvailableTermIndex(leadersFirst.toProto()))
                 .build();
-        try {
-            InstallSnapshotResult result =
-                    replica.getRaftServer().installSnapshot(request).getResult();
-            LOG.info("no leader asked for a fetched snapshot, installing it tablet={} result={}", tablet, result);
-        } catch (IOException | IllegalStateException e) {
-            LOG.warn("cannot install a fetched snapshot, will retry tablet={}", tablet, e);
-        }
+        var unused = LinkTransport.of(replica).requests().handle(request).whenComplete((reply, thrown) -> {
+            if (reply instanceof InstallSnapshotReplyProto answer) {
+                LOG.info(
+                        "no leader asked for a fetched snapshot, installing it tablet={} result={}",
+                        tablet,
+                        answer.getResult());
+            } else {
+                LOG.warn("cannot install a fetched snapshot, will retry tablet={}", tablet, thrown);
+            }
+        });
     }
 }

@@ -119,7 +119,10 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RaftProperties settings = RaftSettings.of(config);
         PeerId self = config.peers().get().self();
         this.transport = new LinkTransport(
-                config, loads, threads -> new RaftRequests(self, threads, this::stateMachineOf, creating::contains));
+                config,
+                loads,
+                (threads, candidacies) ->
+                        new RaftRequests(self, threads, candidacies, this::stateMachineOf, creating::contains));
         Parameters parameters = transport.register(settings);
         this.server = RaftServer.newBuilder()
                 .setServerId(GroupIds.peerId(self))

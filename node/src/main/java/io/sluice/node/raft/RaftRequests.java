@@ -4,6 +4,7 @@ import io.sluice.node.model.Generation;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.link.RequestHandler;
 import io.sluice.node.raft.link.SerialExecutors;
+import io.sluice.node.raft.ratis.Candidacies;
 import io.sluice.node.raft.ratis.CommitGuard;
 import io.sluice.node.raft.ratis.ConfigurationGuard;
 import io.sluice.node.raft.ratis.Elections;
@@ -13,47 +14,58 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Checks the requests of other nodes, and hands them to this node's replicas. Ratis takes the replica's lock for each,
- * and may sync under it, so they leave the event loop. A replica has two executors: one for what changes its log, and
- * one for heartbeats and votes.
+ * and may sync under it, so they leave the event loop.
+ *
+ * <p>All requests of a replica run in one order, because Ratis checks a request under that lock, but changes the log
+ * after it. A request begins when the one before has put its entries into the log in memory, which is what votes
+ * compare. {@link Candidacies} keeps the replica's own elections out of that order's steps.
  */
 final class RaftRequests implements RequestHandler {
-    /** A leader has this many appends in flight. */
-    private static final int APPENDS_WAITING_MAX = 8;
+    /** A leader has eight appends in flight, and a few heartbeats may be among them. */
+    private static final int WAITING_BEFORE_ENTRIES_MAX = 12;
 
-    private static final int OTHERS_WAITING_MAX = 64;
+    private static final int WAITING_MAX = 64;
+    private static final long TRUNCATION_CHECK_MILLIS = 100;
 
     private final ByteString self;
     private final Elections elections = new Elections();
     private final ConfigurationGuard configurations = new ConfigurationGuard();
-    private final SerialExecutors<ExecutorKey> executors;
+    private final SerialExecutors<RaftGroupId> executors;
+    private final Candidacies candidacies;
     private final Function<RaftGroupId, Optional<TabletStateMachine>> replicas;
     private final Predicate<RaftGroupId> opening;
-
-    private record ExecutorKey(RaftGroupId group, boolean changesLog) {}
 
     /** Neither function may block. */
     RaftRequests(
             PeerId self,
             Executor threads,
+            Candidacies candidacies,
             Function<RaftGroupId, Optional<TabletStateMachine>> replicas,
             Predicate<RaftGroupId> opening) {
         this.self = GroupIds.peerId(self).toByteString();
         this.executors = new SerialExecutors<>(threads);
+        this.candidacies = candidacies;
         this.replicas = replicas;
         this.opening = opening;
     }
@@ -69,9 +81,8 @@ final class RaftRequests implements RequestHandler {
         if (replicas.apply(group).isEmpty()) {
             return refusal("this node has no such replica");
         }
-        boolean changesLog = request instanceof InstallSnapshotRequestProto || hasEntries(request);
-        int waitingMax = changesLog ? APPENDS_WAITING_MAX : OTHERS_WAITING_MAX;
-        return executors.submit(new ExecutorKey(group, changesLog), waitingMax, () -> deliver(group, request));
+        int waitingMax = hasEntries(request) ? WAITING_BEFORE_ENTRIES_MAX : WAITING_MAX;
+        return executors.submit(group, waitingMax, () -> deliver(group, request));
     }
 
     private CompletableFuture<? extends MessageLite> deliver(RaftGroupId group, MessageLite request)
@@ -82,20 +93,17 @@ final class RaftRequests implements RequestHandler {
             return refusal("the replica is not open");
         }
         if (request instanceof AppendEntriesRequestProto append) {
-            requireGeneration(replica, append.getLeaderTerm());
             // Heartbeats always pass, so no election starts and the leader does not step down.
             return hasEntries(append) && machine.refusesAppends()
                     ? refusal("the replica has too many entries to apply")
-                    : configurations
-                            .append(replica, CommitGuard.limit(append))
-                            .thenApply(reply -> ResponseFilter.filter(replica, reply));
+                    : inTerm(replica, append.getLeaderTerm(), () -> append(replica, append));
         }
         if (request instanceof InstallSnapshotRequestProto install) {
-            requireGeneration(replica, install.getLeaderTerm());
             // Ratis would mark the installation as running, fail, and never begin another.
             return opening.test(group)
                     ? refusal("the replica is being created")
-                    : CompletableFuture.completedFuture(configurations.installSnapshot(replica, install));
+                    : CompletableFuture.completedFuture(inTerm(
+                            replica, install.getLeaderTerm(), () -> configurations.installSnapshot(replica, install)));
         }
         return CompletableFuture.completedFuture(
                 request instanceof RequestVoteRequestProto vote
@@ -103,9 +111,60 @@ final class RaftRequests implements RequestHandler {
                         : replica.getRaftServer().startLeaderElection((StartLeaderElectionRequestProto) request));
     }
 
+    /** Runs a request that can make the replica a follower in a term. One of an earlier term changes nothing. */
+    private <R> R inTerm(RaftServer.Division replica, long term, CheckedSupplier<R, IOException> request)
+            throws IOException {
+        requireGeneration(replica, term);
+        return term < replica.getInfo().getCurrentTerm() ? request.get() : candidacies.whileSuspended(replica, request);
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer.Division replica, AppendEntriesRequestProto append) throws IOException {
+        boolean truncates = replacesEntries(replica.getRaftLog(), append);
+        CompletableFuture<AppendEntriesReplyProto> reply = configurations.append(replica, CommitGuard.limit(append));
+        if (truncates) {
+            awaitTruncation(replica, reply);
+        }
+        return reply.thenApply(answer -> ResponseFilter.filter(replica, append, answer));
+    }
+
+    private static boolean replacesEntries(RaftLog log, AppendEntriesRequestProto append) {
+        for (LogEntryProto entry : append.getEntriesList()) {
+            TermIndex own = log.getTermIndex(entry.getIndex());
+            if (own != null && own.getTerm() != entry.getTerm()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Until the log's thread has truncated the file, the flush index still counts the replaced entries. A further
+     * request would acknowledge or commit the new ones before they are on disk.
+     */
+    private static void awaitTruncation(RaftServer.Division replica, CompletableFuture<?> reply) {
+        while (!reply.isDone() && replica.getInfo().isAlive()) {
+            reply.handle((answer, thrown) -> true)
+                    .completeOnTimeout(false, TRUNCATION_CHECK_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
     private RequestVoteReplyProto vote(RaftServer.Division replica, RequestVoteRequestProto request)
             throws IOException {
-        requireGeneration(replica, request.getCandidateTerm());
+        long term = request.getCandidateTerm();
+        if (request.getPreVote()) {
+            requireGeneration(replica, term);
+            return decideVote(replica, request);
+        }
+        if (replica.getInfo().isCandidate() && term == replica.getInfo().getCurrentTerm()) {
+            throw new IOException("the replica is a candidate in that term"); // and may still win it
+        }
+        return inTerm(replica, term, () -> decideVote(replica, request));
+    }
+
+    private RequestVoteReplyProto decideVote(RaftServer.Division replica, RequestVoteRequestProto request)
+            throws IOException {
         Optional<RequestVoteReplyProto> own = elections.vote(replica, request);
         return own.isPresent()
                 ? own.get()

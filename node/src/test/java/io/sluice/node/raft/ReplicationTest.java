@@ -146,7 +146,7 @@ final class ReplicationTest {
                     Duration.ofHours(1),
                     Duration.ofHours(2));
             try (var transport =
-                    new LinkTransport(patient, new LogLoads(), threads -> CompletableFuture::completedFuture)) {
+                    new LinkTransport(patient, new LogLoads(), (threads, votes) -> CompletableFuture::completedFuture)) {
                 AtomicInteger ofStopped = new AtomicInteger();
                 AtomicInteger ofRunning = new AtomicInteger();
                 LogAppender stopped = toUnknownFollower(transport, leader, 0, ofStopped);

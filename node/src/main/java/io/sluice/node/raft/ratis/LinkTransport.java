@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -57,17 +57,25 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
     private final LogLoads loads;
     private final LinkThreads threads;
     private final Links links;
+    private final RequestHandler requests;
     private final LinkServer server;
+    private final Candidacies candidacies = new Candidacies();
 
     /** Those of the latest term in which this node led each group. */
     private final Map<RaftGroupMemberId, FollowerInfo> followers = new ConcurrentHashMap<>();
 
-    public LinkTransport(RaftConfig config, LogLoads loads, Function<Executor, RequestHandler> newHandler) {
+    public LinkTransport(
+            RaftConfig config, LogLoads loads, BiFunction<Executor, Candidacies, RequestHandler> newHandler) {
         this.config = config;
         this.loads = loads;
         this.threads = new LinkThreads();
         this.links = new Links(config, threads);
-        this.server = new LinkServer(config, threads, newHandler.apply(threads.blocking()));
+        this.requests = newHandler.apply(threads.blocking(), candidacies);
+        this.server = new LinkServer(config, threads, requests);
+    }
+
+    public static LinkTransport of(RaftServer.Division replica) {
+        return (LinkTransport) replica.getRaftServer().getServerRpc();
     }
 
     /** Makes Ratis use this object, and returns the parameters for its server. */
@@ -80,6 +88,15 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
 
     public Links links() {
         return links;
+    }
+
+    /** The only way for a request into a replica of this node. */
+    public RequestHandler requests() {
+        return requests;
+    }
+
+    public Candidacies candidacies() {
+        return candidacies;
     }
 
     public LinkServer server() {
@@ -112,13 +129,13 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return callAndWait(request.getServerRequest(), Method.VOTE, request);
+        return await(candidacies.ask(request, () -> call(request.getServerRequest(), Method.VOTE, request)));
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return callAndWait(request.getServerRequest(), Method.START_ELECTION, request);
+        return await(call(request.getServerRequest(), Method.START_ELECTION, request));
     }
 
     @Override
@@ -147,16 +164,19 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
         return this;
     }
 
-    private <Q extends MessageLite, R extends MessageLite> R callAndWait(
-            RaftRpcRequestProto header, Method<Q, R> method, Q request) throws IOException {
-        PeerId peer = PeerId.parse(header.getReplyId().toStringUtf8());
+    private <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
+            RaftRpcRequestProto header, Method<Q, R> method, Q request) {
+        return links.call(PeerId.parse(header.getReplyId().toStringUtf8()), Traffic.CONTROL, method, request);
+    }
+
+    private static <R> R await(CompletableFuture<R> reply) throws IOException {
         try {
-            return links.call(peer, Traffic.CONTROL, method, request).get(VOTE_MILLIS, TimeUnit.MILLISECONDS);
+            return reply.get(VOTE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException(method.name() + " failed at " + peer, e);
+            throw new IOException("a request of an election failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException(method.name() + " was interrupted");
+            throw new InterruptedIOException("a request of an election was interrupted");
         }
     }
 

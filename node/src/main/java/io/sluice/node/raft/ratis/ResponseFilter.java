@@ -1,6 +1,7 @@
 package io.sluice.node.raft.ratis;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -9,11 +10,23 @@ import org.apache.ratis.server.raftlog.RaftLog;
 public final class ResponseFilter {
     private ResponseFilter() {}
 
-    /** Ratis acknowledges a repeated entry at once, even if its first copy still waits for the fsync. */
-    public static AppendEntriesReplyProto filter(RaftServer.Division replica, AppendEntriesReplyProto append) {
-        return append.getMatchIndex() > replica.getRaftLog().getFlushIndex()
-                ? append.toBuilder().setMatchIndex(RaftLog.INVALID_LOG_INDEX).build()
-                : append;
+    /**
+     * Ratis acknowledges a repeated entry at once, even if its first copy still waits for the fsync. It also
+     * acknowledges entries whose term has ended during their fsync, although the next leader may have replaced them.
+     */
+    public static AppendEntriesReplyProto filter(
+            RaftServer.Division replica, AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+        long term = replica.getInfo().getCurrentTerm();
+        if (term > request.getLeaderTerm()) {
+            return reply.toBuilder()
+                    .setResult(AppendEntriesReplyProto.AppendResult.NOT_LEADER)
+                    .setTerm(term)
+                    .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+                    .build();
+        }
+        return reply.getMatchIndex() > replica.getRaftLog().getFlushIndex()
+                ? reply.toBuilder().setMatchIndex(RaftLog.INVALID_LOG_INDEX).build()
+                : reply;
     }
 
     /**

@@ -1,0 +1,61 @@
+package io.sluice.node.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/** Holds each thread that is about to log a line, at any level, until the trap is closed. */
+final class ThreadTrap extends TurboFilter implements AutoCloseable {
+    /** Before Ratis syncs its log. */
+    static final String LOG_SYNC = "{}: flush {}";
+
+    /** Before Ratis's candidate acts on the votes that it has got. */
+    static final String ELECTION_RESULT = "{} {} round {}: result {}";
+
+    private final LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
+    private final CountDownLatch caught = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final String line;
+
+    private ThreadTrap(String line) {
+        this.line = line;
+    }
+
+    static ThreadTrap at(String line) {
+        ThreadTrap trap = new ThreadTrap(line);
+        trap.logging.addTurboFilter(trap);
+        return trap;
+    }
+
+    void awaitThread() {
+        assertThat(Uninterruptibles.awaitUninterruptibly(caught, Duration.ofMinutes(1)))
+                .as("a thread has reached '%s'", line)
+                .isTrue();
+    }
+
+    @Override
+    public FilterReply decide(
+            Marker marker, Logger logger, Level level, @Nullable String format, Object[] arguments, Throwable thrown) {
+        if (line.equals(format)) {
+            caught.countDown();
+            Uninterruptibles.awaitUninterruptibly(closed);
+        }
+        return FilterReply.NEUTRAL;
+    }
+
+    @Override
+    public void close() {
+        logging.getTurboFilterList().remove(this);
+        closed.countDown();
+    }
+}
