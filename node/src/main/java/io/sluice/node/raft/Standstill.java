@@ -12,35 +12,43 @@ import org.apache.ratis.server.RaftServer;
  * a process that was paused does not count as stalled.
  */
 final class Standstill {
-    /**
-     * Maximum silence of a leader that counts as connected. Beyond it the replica may be isolated, which a restart does
-     * not fix.
-     */
+    /** Maximum silence of a leader that counts as connected. */
     private static final long LEADER_MILLIS_MAX = 2_000;
 
     private long appliedBefore = -1;
     private volatile int checks;
+    private int stuckChecks;
 
     /** Checks a running replica. */
     void check(RaftServer.Division division, long applied, boolean installing) {
-        check(applied, known(division), installing);
+        check(applied, division.getRaftLog().getLastCommittedIndex(), known(division), installing);
     }
 
     /**
      * Counts the checks without progress.
      *
+     * @param committedHere index of the last committed entry in this replica's own log
      * @param known index of the last entry that this node knows to be committed and can get; empty if unknown
      * @param installing whether a checkpoint is being fetched
      */
-    void check(long applied, OptionalLong known, boolean installing) {
+    void check(long applied, long committedHere, OptionalLong known, boolean installing) {
         boolean stands = applied == appliedBefore && known.isPresent() && known.getAsLong() > applied && !installing;
         checks = stands ? checks + 1 : 0;
+        stuckChecks = stands && committedHere > applied ? stuckChecks + 1 : 0;
         appliedBefore = applied;
     }
 
     /** Number of consecutive checks without progress. */
     int checks() {
         return checks;
+    }
+
+    /**
+     * The last of those checks, in which the entries were in this replica's own log. Only then can a restart help: it
+     * makes no line faster.
+     */
+    int stuckChecks() {
+        return stuckChecks;
     }
 
     /**

@@ -19,27 +19,39 @@ class StandstillTest {
 
     @Test
     void countsLooksThatFindWorkAndNoProgress() {
-        standstill.check(10, OptionalLong.of(20), false);
+        standstill.check(10, 20, OptionalLong.of(20), false);
         assertThat(standstill.checks()).as("it has just come there").isZero();
 
-        standstill.check(10, OptionalLong.of(20), false);
-        standstill.check(10, OptionalLong.of(21), false);
+        standstill.check(10, 20, OptionalLong.of(20), false);
+        standstill.check(10, 21, OptionalLong.of(21), false);
         assertThat(standstill.checks()).isEqualTo(2);
 
-        standstill.check(11, OptionalLong.of(21), false);
+        standstill.check(11, 21, OptionalLong.of(21), false);
         assertThat(standstill.checks()).isZero();
     }
 
     @Test
     void aReplicaWithNothingToApplyOrACheckpointOnItsWayDoesNotStandStill() {
         for (int i = 0; i < 5; i++) {
-            standstill.check(10, OptionalLong.of(10), false);
+            standstill.check(10, 10, OptionalLong.of(10), false);
             assertThat(standstill.checks()).isZero();
         }
         for (int i = 0; i < 5; i++) {
-            standstill.check(10, OptionalLong.of(20), true);
+            standstill.check(10, 20, OptionalLong.of(20), true);
             assertThat(standstill.checks()).isZero();
         }
+    }
+
+    @Test
+    void aReplicaThatWaitsForItsEntriesIsNotStuck() {
+        for (int i = 0; i < 5; i++) {
+            standstill.check(10, 10, OptionalLong.of(20), false);
+        }
+        assertThat(standstill.checks()).isEqualTo(4);
+        assertThat(standstill.stuckChecks()).isZero();
+
+        standstill.check(10, 11, OptionalLong.of(20), false);
+        assertThat(standstill.stuckChecks()).isOne();
     }
 
     @Test
