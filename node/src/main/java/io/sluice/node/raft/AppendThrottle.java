@@ -21,7 +21,7 @@ final class AppendThrottle {
     /** Committed entries that may be unapplied while later ones are fsynced; an entry has at most a few megabytes. */
     static final long ENTRIES_MAX = 16;
 
-    /** Unapplied bytes in the heap beyond which appends are refused; about what a leader has in flight to a replica. */
+    /** Unapplied bytes in the heap beyond which appends are refused; more than a leader has in flight to it. */
     static final long BYTES_MAX = 32L << 20;
 
     /** Estimated heap overhead of the objects around an entry. */

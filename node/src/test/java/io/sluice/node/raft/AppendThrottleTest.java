@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,6 +46,25 @@ class AppendThrottleTest {
         assertThat(wait).isCompleted();
         assertThat(brake.awaitApplied(100, () -> 100 - AppendThrottle.ENTRIES_MAX))
                 .isCompleted();
+    }
+
+    @Test
+    void aLeaderKeepsLittleOnItsHeapForAFollowerThatAnswersButIsBehind(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster = new TestCluster(folder, TestCluster::withLongTimeouts).startAll(LIMITS)) {
+            NodeId leader = cluster.leader();
+            NodeId slow = cluster.followers().get(0);
+            cluster.applying.holdUp(slow);
+            for (int i = 0; i < 4 * AppendThrottle.ENTRIES_MAX; i++) {
+                cluster.propose(leader, 400_000).join();
+            }
+
+            await().atMost(30, TimeUnit.SECONDS).until(() -> CachedEntries.bytes(cluster.log(leader)) <= 4 << 20);
+
+            cluster.applying.goOn();
+            await().atMost(30, TimeUnit.SECONDS)
+                    .until(() -> cluster.appliedIndex(slow) == cluster.appliedIndex(leader));
+            assertThat(cluster.fatal).isEmpty();
+        }
     }
 
     @Test

@@ -23,6 +23,12 @@ interface Connection {
         /** The node that was meant has sent something. */
         void heard();
 
+        /** The other node has read the calls up to this one. */
+        void arrived(long call);
+
+        /** The other node has answered a ping as 0.4.0 does, without saying what it has read. */
+        void arrivalsUnknown();
+
         void replied(long call, byte[] reply);
 
         void refused(long call, String reason);

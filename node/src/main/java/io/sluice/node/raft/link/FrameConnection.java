@@ -100,7 +100,7 @@ final class FrameConnection extends Frames implements Connection {
     @Override
     public void ping() {
         if (greeted && channel != null) {
-            write(channel, PING);
+            write(channel, PING, 0);
         }
     }
 
@@ -122,6 +122,10 @@ final class FrameConnection extends Frames implements Connection {
             listener.replied(call, bytes);
         } else if (type == REFUSAL) {
             listener.refused(call, StringValue.parseFrom(bytes).getValue());
+        } else if (type == PONG && call > 0) {
+            listener.arrived(call - 1);
+        } else if (type == PONG) {
+            listener.arrivalsUnknown();
         }
     }
 

@@ -29,6 +29,8 @@ abstract class Frames extends ChannelInboundHandlerAdapter {
     static final int REPLY = 0;
     static final int REFUSAL = 1;
     static final int PING = 2;
+
+    /** Its number is that of the first call which has not arrived whole. Release 0.4.0 sends 0. */
     static final int PONG = 3;
 
     /** Several times the largest append. */
@@ -57,8 +59,8 @@ abstract class Frames extends ChannelInboundHandlerAdapter {
         return header.position() > 0;
     }
 
-    static void write(Channel channel, int type) {
-        write(channel, type, 0, Empty.getDefaultInstance());
+    static void write(Channel channel, int type, long call) {
+        write(channel, type, call, Empty.getDefaultInstance());
     }
 
     /** For any thread. A failed write is reported as an exception of the connection. */

@@ -22,6 +22,7 @@ final class IncomingConnection extends Frames {
 
     private final RequestHandler handler;
     private long pongNanos = System.nanoTime();
+    private long lastCall;
 
     private IncomingConnection(RequestHandler handler) {
         this.handler = handler;
@@ -43,6 +44,7 @@ final class IncomingConnection extends Frames {
             pong(channel);
             return;
         }
+        lastCall = call;
         for (Method<?, ?> method : Method.ALL) {
             if (method.code() == type) {
                 var unused = handler.handle(method.parseRequest(bytes)).whenComplete((reply, thrown) -> {
@@ -83,7 +85,7 @@ final class IncomingConnection extends Frames {
 
     private void pong(Channel channel) {
         pongNanos = System.nanoTime();
-        write(channel, PONG);
+        write(channel, PONG, lastCall + 1);
     }
 
     private static void refuse(Channel channel, long call, String reason) {

@@ -9,12 +9,15 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongConsumer;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -39,6 +42,8 @@ final class Link implements Connection.Listener {
 
     private final Route route;
     private final long tickMillis;
+    private final LongConsumer connected;
+    private final long openedNanos = System.nanoTime();
     private volatile boolean closed;
     private volatile boolean keepsOrder;
 
@@ -51,6 +56,10 @@ final class Link implements Connection.Listener {
     // The rest is for the event loop only. A call is in one of the two collections, oldest first.
     private final Deque<Call<?>> unsent = new ArrayDeque<>();
     private final Map<Long, Call<?>> unanswered = new LinkedHashMap<>();
+
+    /** The appends that are sent, and not known to have arrived. */
+    private final Deque<Call<?>> travelling = new ArrayDeque<>();
+
     private Connection connection;
     private long calls;
     private long ageMillis;
@@ -60,10 +69,20 @@ final class Link implements Connection.Listener {
     /** Whether something was asked of the other node since it was last heard. */
     private boolean owesAnswer = true;
 
-    private record Call<R extends MessageLite>(
-            Method<?, R> method, MessageLite request, CompletableFuture<R> reply, long deadlineMillis) {
-        Call<R> withoutRequest() {
-            return new Call<>(method, Empty.getDefaultInstance(), reply, deadlineMillis);
+    private static final class Call<R extends MessageLite> {
+        final Method<?, R> method;
+        final CompletableFuture<R> reply = new CompletableFuture<>();
+        final SendWindow.@Nullable Turn turn;
+        MessageLite request;
+        long number;
+
+        /** An append gets one only when it has arrived: the line may be narrow, and pings tell whether it works. */
+        long deadlineMillis = Long.MAX_VALUE;
+
+        Call(Method<?, R> method, MessageLite request, SendWindow.@Nullable Turn turn) {
+            this.method = method;
+            this.request = request;
+            this.turn = turn;
         }
 
         void complete(byte[] bytes) {
@@ -79,7 +98,9 @@ final class Link implements Connection.Listener {
         }
     }
 
-    Link(Route route, long tickMillis, Executor blocking) {
+    /** @param connected gets the nanoseconds until the other node was first heard */
+    Link(Route route, long tickMillis, Executor blocking, LongConsumer connected) {
+        this.connected = connected;
         this.route = route;
         this.tickMillis = tickMillis;
         FrameConnection frames = new FrameConnection(route, this);
@@ -101,12 +122,13 @@ final class Link implements Connection.Listener {
     }
 
     /** For any thread. The result completes on the event loop, unless the node is stopping. */
-    <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(Method<Q, R> method, Q request) {
-        CompletableFuture<R> reply = new CompletableFuture<>();
-        if (!onLoop(() -> add(new Call<>(method, request, reply, ageMillis + Connection.CALL_MILLIS)))) {
-            reply.completeExceptionally(new IOException("the node is stopping"));
+    <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
+            Method<Q, R> method, Q request, SendWindow.@Nullable Turn turn) {
+        Call<R> call = new Call<>(method, request, turn);
+        if (!onLoop(() -> add(call))) {
+            call.fail("the node is stopping");
         }
-        return reply;
+        return call.reply;
     }
 
     /** For one thread, once in {@code tickMillis}. */
@@ -130,6 +152,9 @@ final class Link implements Connection.Listener {
             call.fail("the connection has ended");
             return;
         }
+        if (call.turn == null) {
+            startDeadline(call);
+        }
         unsent.addLast(call);
         owesAnswer = true;
         busy = true;
@@ -147,6 +172,7 @@ final class Link implements Connection.Listener {
         for (Collection<Call<?>> some : List.of(unsent, unanswered.values())) {
             some.removeIf(call -> call.deadlineMillis < ageMillis && expired.add(call));
         }
+        travelling.removeAll(expired);
         owesAnswer |= idleTooLong || !unsent.isEmpty() || !unanswered.isEmpty();
         busy = owesAnswer;
         if (owesAnswer && !closed) {
@@ -159,19 +185,35 @@ final class Link implements Connection.Listener {
     public void writable() {
         while (!closed && !unsent.isEmpty() && connection.isWritable()) {
             Call<?> call = unsent.removeFirst();
-            long number = ++calls;
-            // The entries need not stay on the heap until the reply.
-            unanswered.put(number, call.withoutRequest());
+            call.number = ++calls;
+            unanswered.put(call.number, call);
             try {
-                connection.send(number, call.method, call.request);
+                send(call);
             } catch (RuntimeException e) {
                 broken(e.toString());
             }
         }
     }
 
+    private void send(Call<?> call) {
+        MessageLite request = call.request;
+        call.request = Empty.getDefaultInstance(); // the entries need not stay on the heap until the reply
+        connection.send(call.number, call.method, request);
+        SendWindow.Turn turn = call.turn;
+        if (turn != null) {
+            travelling.addLast(call);
+            // Its reply waits for the replica and its disk, but the line is free as soon as it has arrived.
+            if (turn.fillsWindow()) {
+                connection.ping();
+            }
+        }
+    }
+
     @Override
     public void heard() {
+        if (!hasAnswered) {
+            connected.accept(System.nanoTime() - openedNanos);
+        }
         keepsOrder = connection instanceof FrameConnection;
         hasAnswered = true;
         owesAnswer = false;
@@ -179,7 +221,26 @@ final class Link implements Connection.Listener {
     }
 
     @Override
+    public void arrived(long number) {
+        while (!travelling.isEmpty() && travelling.getFirst().number <= number) {
+            Call<?> call = travelling.removeFirst();
+            startDeadline(call);
+            Objects.requireNonNull(call.turn).arrived();
+        }
+    }
+
+    @Override
+    public void arrivalsUnknown() {
+        travelling.forEach(this::startDeadline);
+    }
+
+    private void startDeadline(Call<?> call) {
+        call.deadlineMillis = Math.min(call.deadlineMillis, ageMillis + Connection.CALL_MILLIS);
+    }
+
+    @Override
     public void replied(long number, byte[] reply) {
+        arrived(number);
         Call<?> call = unanswered.remove(number);
         if (call != null) {
             call.complete(reply);
@@ -188,6 +249,7 @@ final class Link implements Connection.Listener {
 
     @Override
     public void refused(long number, String reason) {
+        arrived(number);
         Call<?> call = unanswered.remove(number);
         if (call != null) {
             call.fail(reason);
@@ -210,6 +272,7 @@ final class Link implements Connection.Listener {
         ended.addAll(unsent);
         unanswered.clear();
         unsent.clear();
+        travelling.clear();
         ended.forEach(call -> call.fail(reason));
     }
 

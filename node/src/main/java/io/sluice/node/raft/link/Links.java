@@ -10,6 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +32,7 @@ public final class Links implements AutoCloseable {
     private final long ticksPerHeartbeat;
     private final long tickMillis;
     private final Map<Key, Link> links = new ConcurrentHashMap<>();
+    private final Map<PeerId, SendWindow> windows = new ConcurrentHashMap<>();
     private final Map<Runnable, Long> ticksByTask = new ConcurrentHashMap<>();
     private final AtomicBoolean ticking = new AtomicBoolean();
     private volatile long ticks;
@@ -52,14 +56,36 @@ public final class Links implements AutoCloseable {
     /** Does not block. The result completes within {@link Connection#CALL_MILLIS}, on a thread that must not block. */
     public <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
             PeerId peer, Traffic traffic, Method<Q, R> method, Q request) {
-        Key key = new Key(peer, traffic);
+        return call(new Key(peer, traffic), method, request, null);
+    }
+
+    /** A tablet's share of the line to a node. */
+    public SendWindow.Sender newSender(PeerId peer) {
+        return window(peer).newSender();
+    }
+
+    /** Like {@link #call}, but the time counts from the arrival of the entries. Ends the turn with the call. */
+    public CompletableFuture<AppendEntriesReplyProto> append(
+            PeerId peer, AppendEntriesRequestProto request, SendWindow.Turn turn) {
+        CompletableFuture<AppendEntriesReplyProto> reply =
+                call(new Key(peer, Traffic.ENTRIES), Method.APPEND, request, turn);
+        var unused = reply.whenComplete((answer, thrown) -> turn.end());
+        return reply;
+    }
+
+    private <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
+            Key key, Method<Q, R> method, Q request, SendWindow.@Nullable Turn turn) {
         Link link = links.get(key);
         if (link == null || link.isClosed()) {
             link = links.compute(key, (same, known) -> known == null || known.isClosed() ? open(key) : known);
         }
         return link == null
-                ? CompletableFuture.failedFuture(new IOException(peer + " is not a known member"))
-                : link.call(method, request);
+                ? CompletableFuture.failedFuture(new IOException(key.peer + " is not a known member"))
+                : link.call(method, request, turn);
+    }
+
+    private SendWindow window(PeerId peer) {
+        return windows.computeIfAbsent(peer, unused -> new SendWindow(System::nanoTime));
     }
 
     /** Whether entries reach the node in the order of their calls. Those to an earlier release do not. */
@@ -85,12 +111,13 @@ public final class Links implements AutoCloseable {
 
     private @Nullable Link open(Key key) {
         startTicks();
+        LongConsumer connected = key.traffic == Traffic.ENTRIES ? window(key.peer)::connected : nanos -> {};
         return config.peers()
                 .get()
                 .address(key.peer)
                 .filter(address -> !closed)
                 .map(address -> new Route(key.peer, address, key.traffic, threads.loop(key.traffic), tls))
-                .map(route -> new Link(route, tickMillis, threads.blocking()))
+                .map(route -> new Link(route, tickMillis, threads.blocking(), connected))
                 .orElse(null);
     }
 

@@ -6,8 +6,10 @@ import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 
 /**
  * Removes applied entries from the heap. Ratis would keep up to two log files of them for each tablet, which each
- * garbage collection copies. A leader keeps only what a responsive follower lacks: one that was away is served from
- * the disk. Also ends a file that has many entries, so that their index can be purged ({@link LogIndex}).
+ * garbage collection copies. A leader keeps only the little that a responsive follower lacks: one that was away, or
+ * is behind a narrow line, is served from the disk.
+ *
+ * <p>Also ends a file that has many entries, so that their index can be purged ({@link LogIndex}).
  */
 public final class LogEviction {
     /** A follower that is silent for so long beyond an election timeout is not waited for. */
@@ -15,6 +17,9 @@ public final class LogEviction {
 
     /** Under load, entries that waited for the periodic run would survive collections, and make the heap grow. */
     private static final long STEP_BYTES = 1 << 20;
+
+    /** With more in the cache, no follower is waited for. */
+    private static final long CACHED_BYTES_MAX = 4 << 20;
 
     private static final int ENTRIES_BETWEEN_FILE_CHECKS = 100;
 
@@ -40,10 +45,11 @@ public final class LogEviction {
         RaftLog log = division.getRaftLog();
         long silentMillisMax = division.properties().maxRpcTimeoutMs() + SILENT_MILLIS;
         long end = Follower.of(division.getInfo()).stream()
-                .filter(follower ->
-                        follower.silentMillis() < silentMillisMax && follower.match() >= log.getStartIndex())
+                .filter(follower -> follower.silentMillis() < silentMillisMax
+                        && follower.match() >= log.getStartIndex()
+                        && !CachedEntries.isOnlyOnDisk(log, follower.next()))
                 .mapToLong(Follower::match)
                 .reduce(applied, Math::min);
-        CachedEntries.evictThrough(log, end);
+        CachedEntries.evictThrough(log, end < applied && CachedEntries.bytes(log) > CACHED_BYTES_MAX ? applied : end);
     }
 }

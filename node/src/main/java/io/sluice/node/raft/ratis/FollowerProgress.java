@@ -127,10 +127,6 @@ final class FollowerProgress {
         }
     }
 
-    synchronized boolean hasInFlight() {
-        return inFlight > 0;
-    }
-
     synchronized boolean isPaused() {
         return paused;
     }

@@ -3,9 +3,13 @@ package io.sluice.node.raft.ratis;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.link.Links;
 import io.sluice.node.raft.link.Method;
+import io.sluice.node.raft.link.SendWindow;
+import io.sluice.node.raft.link.SendWindow.Turn;
 import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.ratis.EntryReader.Range;
 import io.sluice.node.raft.ratis.FollowerProgress.Heartbeat;
 import io.sluice.node.raft.ratis.FollowerProgress.Position;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +29,6 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -33,18 +36,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates a leader's log to one follower. It has no thread: whoever appends an entry sends it, if it is cached.
- * Heartbeats and replies run on event loops that all tablets share, so they take neither the replica's lock nor the
- * log's. What needs one moves to a thread of the pool. Only during a leadership transfer does Ratis look at the log
- * when it gets an acknowledgement.
+ * Replicates a leader's log to one follower. It has no thread: whoever appends an entry sends it, if it is cached and
+ * the {@link SendWindow} has room. Heartbeats and replies run on event loops that all tablets share, so they take
+ * neither the replica's lock nor the log's. What needs one moves to a thread of the pool. Only during a leadership
+ * transfer does Ratis look at the log when it gets an acknowledgement.
  */
 final class LinkAppender extends LogAppenderBase {
     /** Lets a follower with a slow disk or a long round trip keep up. A follower lets as many wait. */
     private static final int APPENDS_IN_FLIGHT_MAX = 8;
 
-    private static final long NO_RETRY = -1;
-
-    /** For entries that wait to be loaded, or for {@link LeavingVoterLast}. */
+    /** For entries that wait for {@link LeavingVoterLast}. */
     private static final long HELD_RETRY_MILLIS = 5;
 
     /** After a failed read. */
@@ -63,6 +64,7 @@ final class LinkAppender extends LogAppenderBase {
 
     private final PeerId peer;
     private final Links links;
+    private final SendWindow.Sender sender;
     private final EntryReader reader;
     private final LeavingVoterLast order;
     private final FollowerProgress progress;
@@ -74,7 +76,14 @@ final class LinkAppender extends LogAppenderBase {
     private volatile boolean started;
     private volatile boolean lostHeartbeat;
     private volatile boolean acknowledgesLate;
+    private volatile boolean hasBacklog;
     private volatile Timestamp lastAppend = Timestamp.currentTime();
+
+    /** Work of the thread that has claimed the follower. */
+    private interface Step {
+        /** Returns false if the claim has passed to a later task. */
+        boolean run() throws IOException;
+    }
 
     LinkAppender(
             RaftServer.Division replica,
@@ -86,6 +95,7 @@ final class LinkAppender extends LogAppenderBase {
         super(replica, leader, follower);
         this.peer = PeerId.parse(follower.getId().toString());
         this.links = links;
+        this.sender = links.newSender(peer);
         this.reader = reader;
         this.order = order;
         this.progress = new FollowerProgress(follower, () -> links.keepsOrder(peer) ? APPENDS_IN_FLIGHT_MAX : 1);
@@ -153,70 +163,103 @@ final class LinkAppender extends LogAppenderBase {
 
     private void sendOnPool() {
         if (progress.claim()) {
-            links.threads().blocking().execute(() -> sendAll(true));
+            onPool(() -> sendAll(true));
         }
     }
 
     /** For the thread that has claimed the follower. The claim lasts through a wait. */
     private void sendAll(boolean mayBlock) {
         for (var next = progress.nextOrRelease(); isActive() && next.isPresent(); next = progress.nextOrRelease()) {
-            long retryMillis;
-            try {
-                retryMillis = send(next.get(), mayBlock);
-            } catch (RaftLogIOException | RuntimeException e) {
-                // Usually the term has just ended, or the file was purged.
-                LOGGER.debug("cannot build an append appender={}", this, e);
-                retryMillis = SLOW_RETRY_MILLIS;
-            }
-            if (retryMillis != NO_RETRY) {
-                links.threads()
-                        .schedule(retryMillis, () -> links.threads().blocking().execute(() -> sendAll(true)));
+            Position from = next.get();
+            if (!attempt(() -> send(from, mayBlock))) {
                 return;
             }
         }
     }
 
-    /** Returns after how many milliseconds a thread of the pool must try again. */
-    private long send(Position from, boolean mayBlock) throws RaftLogIOException {
-        long batchWaitMillis = acknowledgesLate ? BATCH_MILLIS - lastAppend.elapsedTimeMs() : 0;
+    private boolean attempt(Step step) {
+        try {
+            return step.run();
+        } catch (IOException | RuntimeException e) {
+            // Usually the term has just ended, or the file was purged.
+            LOGGER.debug("cannot build an append appender={}", this, e);
+            return retryAfter(SLOW_RETRY_MILLIS);
+        }
+    }
+
+    /** Passes the claim to a thread of the pool, and so returns false. */
+    private boolean retryAfter(long millis) {
+        links.threads().schedule(millis, () -> onPool(() -> sendAll(true)));
+        return false;
+    }
+
+    /** A {@link Step} that selects the next entries, and sends them or waits for their turn. */
+    private boolean send(Position from, boolean mayBlock) throws IOException {
+        long batchWaitMillis = acknowledgesLate && !hasBacklog ? BATCH_MILLIS - lastAppend.elapsedTimeMs() : 0;
         if (batchWaitMillis > 0) {
-            return batchWaitMillis;
+            return retryAfter(batchWaitMillis);
         }
         TermIndex firstAvailable = shouldNotifyToInstallSnapshot();
         if (!mayBlock && (firstAvailable != null || reader.needsDisk(from.next()))) {
-            return 0;
+            return retryAfter(0);
         }
         if (firstAvailable != null) {
             requestSnapshot(from, newInstallSnapshotNotificationRequest(firstAvailable));
-            return NO_RETRY;
-        }
-        if (progress.hasInFlight() && reader.needsDisk(from.next())) {
-            return HELD_RETRY_MILLIS; // one file at a time is loaded for a follower
+            return true;
         }
         TermIndex previous = getPrevious(from.next());
         if (from.next() >= getRaftLog().getNextIndex()) {
             progress.beginAppend(from, previous, 0);
-            return NO_RETRY;
+            return true;
         }
-        if (previous == null && from.next() > 0 && from.next() != getFollower().getSnapshotIndex() + 1) {
-            return SLOW_RETRY_MILLIS; // purged just now
+        Range range = reader.select(from.next(), sender.appendBytesMax());
+        if (range.count() == 0
+                || (previous == null
+                        && from.next() > 0
+                        && from.next() != getFollower().getSnapshotIndex() + 1)) {
+            return retryAfter(SLOW_RETRY_MILLIS); // purged just now
         }
-        // Ratis fails to build the request if the term has ended, so the entries are those of this term's log.
-        AppendEntriesRequestProto request = order.filter(
-                newRequest(reader.read(from.next()), previous),
-                getServer().getRaftConf().getCurrentPeers().stream()
-                        .map(RaftPeer::getId)
-                        .toList());
-        int count = request.getEntriesCount();
-        if (count == 0) {
-            return HELD_RETRY_MILLIS;
+        Optional<Turn> turn = sender.takeTurn(
+                range.bytes(),
+                later -> onPool(() -> {
+                    if (attempt(() -> append(from, previous, range, later))) {
+                        sendAll(true);
+                    }
+                }));
+        return turn.isPresent() && append(from, previous, range, turn.get());
+    }
+
+    /** A {@link Step} that builds and sends an append. The turn ends with its call, or here. */
+    private boolean append(Position from, @Nullable TermIndex previous, Range range, Turn turn) throws IOException {
+        CompletableFuture<AppendEntriesReplyProto> call = null;
+        try {
+            boolean lineHasNarrowed = range.count() > 1 && range.bytes() > 2 * sender.appendBytesMax();
+            if (!isActive() || lineHasNarrowed) {
+                return true;
+            }
+            // Ratis fails to build the request if the term has ended, so the entries are those of this term's log.
+            AppendEntriesRequestProto request = order.filter(
+                    newRequest(reader.read(range), previous),
+                    getServer().getRaftConf().getCurrentPeers().stream()
+                            .map(RaftPeer::getId)
+                            .toList());
+            int count = request.getEntriesCount();
+            if (count == 0) {
+                return retryAfter(HELD_RETRY_MILLIS);
+            }
+            if (progress.beginAppend(from, previous, count)) {
+                TermIndex last = TermIndex.valueOf(request.getEntries(count - 1));
+                lastAppend = Timestamp.currentTime();
+                hasBacklog = range.isFull() || count < range.count();
+                call = links.append(peer, announce(request), turn);
+                onReply(call, false, reply -> appendEnded(from, last, reply));
+            }
+            return true;
+        } finally {
+            if (call == null) {
+                turn.end();
+            }
         }
-        if (progress.beginAppend(from, previous, count)) {
-            TermIndex last = TermIndex.valueOf(request.getEntries(count - 1));
-            lastAppend = Timestamp.currentTime();
-            call(request, reply -> appendEnded(from, last, reply));
-        }
-        return NO_RETRY;
     }
 
     private void appendEnded(Position from, TermIndex last, Optional<AppendEntriesReplyProto> reply) {
@@ -249,14 +292,22 @@ final class LinkAppender extends LogAppenderBase {
     /** @param resumes whether a reply ends a pause; reads would make it too short */
     private void sendHeartbeat(boolean resumes) {
         Heartbeat heartbeat = progress.heartbeat();
-        whileLeading(() -> call(newRequest(List.of(), heartbeat.previous()), reply -> {
-            lostHeartbeat = reply.isEmpty();
-            if (resumes && reply.isPresent() && reply.get().getResult() != AppendResult.NOT_LEADER) {
-                progress.resume();
-            }
-            reply.filter(refusal -> refusal.getResult() == AppendResult.INCONSISTENCY && heartbeat.previous() != null)
-                    .ifPresent(refusal -> rejected(heartbeat.position(), refusal));
-        }));
+        whileLeading(() -> {
+            AppendEntriesRequestProto request = announce(newRequest(List.of(), heartbeat.previous()));
+            onReply(
+                    links.call(peer, Traffic.CONTROL, Method.APPEND, request),
+                    true,
+                    reply -> heartbeatEnded(heartbeat, resumes, reply));
+        });
+    }
+
+    private void heartbeatEnded(Heartbeat heartbeat, boolean resumes, Optional<AppendEntriesReplyProto> reply) {
+        lostHeartbeat = reply.isEmpty();
+        if (resumes && reply.isPresent() && reply.get().getResult() != AppendResult.NOT_LEADER) {
+            progress.resume();
+        }
+        reply.filter(refusal -> refusal.getResult() == AppendResult.INCONSISTENCY && heartbeat.previous() != null)
+                .ifPresent(refusal -> rejected(heartbeat.position(), refusal));
     }
 
     private void scheduleCommitNotice() {
@@ -279,17 +330,22 @@ final class LinkAppender extends LogAppenderBase {
                 .newAppendEntriesRequestProto(getFollower(), entries, previous, callIds.getAndIncrement());
     }
 
-    /** @param ended gets the reply, if one came, before anything more is sent */
-    private void call(AppendEntriesRequestProto request, Consumer<Optional<AppendEntriesReplyProto>> ended) {
-        boolean isHeartbeat = request.getEntriesCount() == 0;
+    /** Records a request that is about to be sent, and returns it. */
+    private AppendEntriesRequestProto announce(AppendEntriesRequestProto request) {
         // Without the previous entry a follower ignores the commit index.
         if (request.hasPreviousLog()) {
             progress.announced(request.getLeaderCommit());
         }
-        getFollower().updateLastRpcSendTime(isHeartbeat);
-        var unused = meters.measure(
-                        isHeartbeat,
-                        links.call(peer, isHeartbeat ? Traffic.CONTROL : Traffic.ENTRIES, Method.APPEND, request))
+        getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
+        return request;
+    }
+
+    /** @param ended gets the reply, if one came, before anything more is sent */
+    private void onReply(
+            CompletableFuture<AppendEntriesReplyProto> call,
+            boolean isHeartbeat,
+            Consumer<Optional<AppendEntriesReplyProto>> ended) {
+        var unused = meters.measure(isHeartbeat, call)
                 .whenComplete((reply, thrown) -> whileLeading(() -> {
                     ended.accept(Optional.ofNullable(reply));
                     if (reply != null) {
@@ -351,11 +407,15 @@ final class LinkAppender extends LogAppenderBase {
 
     private void stepDown(long term) {
         if (steppingDown.compareAndSet(false, true)) {
-            links.threads().blocking().execute(() -> {
+            onPool(() -> {
                 whileLeading(() -> onFollowerTerm(term));
                 steppingDown.set(false);
             });
         }
+    }
+
+    private void onPool(Runnable task) {
+        links.threads().blocking().execute(task);
     }
 
     /** Ratis throws if the term ends meanwhile. */

@@ -12,8 +12,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 
 /**
- * Paces the log files that a node's replicas load into the heap, to replay them or to send them to a follower. After a
- * restart every tablet does so at once. Thread-safe.
+ * Paces the log files that a node's replicas load into the heap, to replay them. After a restart every tablet does so
+ * at once. Thread-safe.
  */
 public final class LogLoads {
     private static final long CACHED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
@@ -42,7 +42,7 @@ public final class LogLoads {
     }
 
     /** Loads the file of an entry, unless that must wait. */
-    boolean tryLoad(RaftServer.Division replica, long index) throws RaftLogIOException {
+    private boolean tryLoad(RaftServer.Division replica, long index) throws RaftLogIOException {
         if (!loading.tryLock()) {
             return false;
         }

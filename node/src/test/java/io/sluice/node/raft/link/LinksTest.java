@@ -15,9 +15,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -92,6 +94,54 @@ final class LinksTest {
 
         assertThat(large).succeedsWithin(TIMEOUT);
         assertThat(received).containsExactly(0L, 2L, 1L);
+    }
+
+    @Test
+    void entriesThatHaveArrivedFreeTheLineBeforeTheyAreAnswered() throws IOException {
+        Links links = caller(serve("n2"));
+        int bytes = (int) SendWindow.WINDOW_BYTES_MAX;
+        CompletableFuture<SendWindow.Turn> next = new CompletableFuture<>();
+        SendWindow.Turn first = links.newSender(CALLEE).takeTurn(bytes, none -> {}).orElseThrow();
+        assertThat(links.newSender(CALLEE).takeTurn(1, next::complete)).isEmpty();
+
+        CompletableFuture<?> unanswered = links.append(CALLEE, request(UNANSWERED, bytes), first);
+
+        assertThat(next).succeedsWithin(TIMEOUT);
+        assertThat(received).containsExactly(UNANSWERED);
+        assertThat(unanswered).isNotDone();
+    }
+
+    @Test
+    void theTimeOfAnAppendCountsFromItsArrival() throws IOException {
+        Relay relay = open(new Relay(serve("n2")));
+        var address = config("n1", "n2", relay.port()).peers().get().address(CALLEE);
+        LinkThreads threads = open(new LinkThreads());
+        Route route = new Route(
+                CALLEE, address.orElseThrow(), Traffic.ENTRIES, threads.loop(Traffic.ENTRIES), Optional.empty());
+        Link link = new Link(route, Connection.CALL_MILLIS / 10, threads.blocking(), nanos -> {});
+        assertThat(link.call(Method.APPEND, request(0, 1), null)).succeedsWithin(TIMEOUT);
+        relay.connections().get(0).slowDown(100);
+        SendWindow.Turn turn = new SendWindow(System::nanoTime)
+                .newSender()
+                .takeTurn(8 << 20, none -> {})
+                .orElseThrow();
+
+        CompletableFuture<?> append = link.call(Method.APPEND, request(UNANSWERED, 8 << 20), turn);
+        IntStream.range(0, 30).forEach(unused -> tickWithoutSilence(link));
+        assertThat(append).isNotDone();
+
+        relay.connections().get(0).slowDown(0);
+        await().atMost(TIMEOUT).until(() -> received.contains(UNANSWERED));
+        await().atMost(TIMEOUT).until(() -> {
+            tickWithoutSilence(link);
+            return append.isDone();
+        });
+        assertThat(append).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("no reply in time");
+    }
+
+    private static void tickWithoutSilence(Link link) {
+        link.tick();
+        CompletableFuture.runAsync(link::heard, link.route().loop()).join();
     }
 
     @Test
@@ -170,6 +220,10 @@ final class LinksTest {
 
     /** With no bytes it is a heartbeat. */
     private static CompletableFuture<AppendEntriesReplyProto> append(Links links, long id, int bytes) {
+        return links.call(CALLEE, bytes > 0 ? Traffic.ENTRIES : Traffic.CONTROL, Method.APPEND, request(id, bytes));
+    }
+
+    private static AppendEntriesRequestProto request(long id, int bytes) {
         var request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header(id))
                 .setLeaderTerm(1)
@@ -180,7 +234,7 @@ final class LinksTest {
                     .getStateMachineLogEntryBuilder()
                     .setLogData(ByteString.copyFrom(new byte[bytes]));
         }
-        return links.call(CALLEE, bytes > 0 ? Traffic.ENTRIES : Traffic.CONTROL, Method.APPEND, request.build());
+        return request.build();
     }
 
     private static RaftRpcRequestProto header(long id) {

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -16,6 +18,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
 
 /** The entries that a log keeps on the heap. Ratis lets only classes of this package evict single ones. */
 public final class CachedEntries {
@@ -76,6 +79,57 @@ public final class CachedEntries {
         return file != null && record != null && file.getEntryFromCache(record.getTermIndex()) == null;
     }
 
+    /** Null if the entry is only on disk, or not in the log. Takes no lock. */
+    public static @Nullable LogEntryProto cached(RaftLog raftLog, long index) {
+        LogSegment file = ((SegmentedRaftLog) raftLog).getRaftLogCache().getSegment(index);
+        LogSegment.LogRecord record = file == null ? null : file.getLogRecord(index);
+        return file == null || record == null ? null : file.getEntryFromCache(record.getTermIndex());
+    }
+
+    /** The size of an entry in its file, without reading it; 0 if it is not in the log. */
+    public static long bytesOnDisk(RaftLog raftLog, long index) {
+        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
+        AutoCloseableLock lock = log.readLock();
+        try (lock) {
+            LogSegment file = log.getRaftLogCache().getSegment(index);
+            LogSegment.LogRecord record = file == null ? null : file.getLogRecord(index);
+            if (file == null || record == null) {
+                return 0;
+            }
+            LogSegment.LogRecord next = file.getLogRecord(index + 1);
+            return (next == null ? file.getTotalFileSize() : next.getOffset()) - record.getOffset();
+        }
+    }
+
+    /**
+     * Reads entries from one file, and caches none. The first must have been evicted, and so fsynced. Stops at the
+     * file's end and at the first entry that is not fsynced. Empty if the first has been purged.
+     */
+    public static List<LogEntryProto> readUncached(RaftLog raftLog, long first, int countMax) throws IOException {
+        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
+        LogSegment file = log.getRaftLogCache().getSegment(first);
+        LogSegment.LogRecord start = file == null ? null : file.getLogRecord(first);
+        if (file == null || start == null) {
+            return List.of();
+        }
+        long last = Math.min(first + countMax - 1, Math.min(file.getEndIndex(), log.getFlushIndex()));
+        File from = find(file).orElseThrow(() -> new NoSuchFileException(file.toString()));
+        List<LogEntryProto> entries = new ArrayList<>();
+        try (SegmentedRaftLogReader in =
+                SegmentedRaftLogReader.newInstance(from, entrySizeMax(file), log.getRaftLogMetrics())) {
+            in.skipFully(start.getOffset());
+            for (long index = first; index <= last; index++) {
+                LogEntryProto entry = in.readEntry();
+                LogSegment.LogRecord record = file.getLogRecord(index);
+                if (entry == null || record == null || !record.getTermIndex().equals(TermIndex.valueOf(entry))) {
+                    throw new RaftLogIOException(from + " lacks entry " + index);
+                }
+                entries.add(entry);
+            }
+        }
+        return entries;
+    }
+
     public static long bytes(RaftLog raftLog) {
         SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
         SegmentedRaftLogCache files = log.getRaftLogCache();
@@ -131,11 +185,19 @@ public final class CachedEntries {
         try {
             if (!(LOADER.get(file) instanceof Loader)) {
                 synchronized (file) { // Ratis loads under this lock
-                    LOADER.set(file, new Loader(log, file, (SizeInBytes) ENTRY_SIZE_MAX.get(file)));
+                    LOADER.set(file, new Loader(log, file, entrySizeMax(file)));
                 }
             }
         } catch (IllegalAccessException e) {
             throw new LinkageError("cannot replace " + LOADER, e);
+        }
+    }
+
+    private static SizeInBytes entrySizeMax(LogSegment file) {
+        try {
+            return (SizeInBytes) ENTRY_SIZE_MAX.get(file);
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("cannot read " + ENTRY_SIZE_MAX, e);
         }
     }
 
