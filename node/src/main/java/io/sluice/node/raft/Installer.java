@@ -30,6 +30,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,7 @@ final class Installer {
     private volatile boolean sealed;
 
     private volatile long sealedNanos;
+    private volatile LogPosition sealedPosition = LogPosition.START;
 
     /** The first entry in the log of the leader that asked for the latest fetch. */
     private volatile TermIndex leadersFirst = TermIndex.INITIAL_VALUE;
@@ -93,6 +95,7 @@ final class Installer {
                 throw tooOld(from, position, "this replica has applied " + applied);
             }
             opened().sealIncoming(position);
+            sealedPosition = position;
             sealedNanos = System.nanoTime();
             sealed = true;
             LOG.info("fetched a snapshot tablet={} from={} position={}", tablet, from, position);
@@ -216,6 +219,18 @@ final class Installer {
                     throw new CompletionException(thrown);
                 },
                 later);
+    }
+
+    /**
+     * Ratis keeps a log that goes beyond the snapshot, even if it has other entries than the snapshot's leader. As a
+     * leader this replica would pass them on. Once the log ends before the snapshot, Ratis purges it whole. Blocks.
+     */
+    void truncateConflict(RaftLog log) {
+        LogPosition snapshot = sealedPosition;
+        TermIndex own = sealed ? log.getTermIndex(snapshot.index()) : null;
+        if (own != null && own.getTerm() != snapshot.term()) {
+            log.truncate(snapshot.index()).join();
+        }
     }
 
     /**

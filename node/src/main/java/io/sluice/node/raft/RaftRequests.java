@@ -2,6 +2,7 @@ package io.sluice.node.raft;
 
 import io.sluice.node.model.Generation;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.link.RequestHandler;
 import io.sluice.node.raft.link.SerialExecutors;
 import io.sluice.node.raft.ratis.Candidacies;
@@ -10,6 +11,7 @@ import io.sluice.node.raft.ratis.ConfigurationGuard;
 import io.sluice.node.raft.ratis.Elections;
 import io.sluice.node.raft.ratis.GroupIds;
 import io.sluice.node.raft.ratis.ResponseFilter;
+import io.sluice.node.storage.file.StoreFailure;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
@@ -96,7 +99,7 @@ final class RaftRequests implements RequestHandler {
             // Heartbeats always pass, so no election starts and the leader does not step down.
             return hasEntries(append) && machine.refusesAppends()
                     ? refusal("the replica has too many entries to apply")
-                    : inTerm(replica, append.getLeaderTerm(), () -> append(replica, append));
+                    : inTerm(replica, append.getLeaderTerm(), () -> append(machine, replica, append));
         }
         if (request instanceof InstallSnapshotRequestProto install) {
             // Ratis would mark the installation as running, fail, and never begin another.
@@ -104,6 +107,10 @@ final class RaftRequests implements RequestHandler {
                     ? refusal("the replica is being created")
                     : CompletableFuture.completedFuture(inTerm(
                             replica, install.getLeaderTerm(), () -> configurations.installSnapshot(replica, install)));
+        }
+        if (machine.getLifeCycleState() != LifeCycle.State.RUNNING) {
+            // Ratis has purged the log, and knows no last entry until the snapshot is open.
+            return refusal("the replica is installing a snapshot, or is not running");
         }
         return CompletableFuture.completedFuture(
                 request instanceof RequestVoteRequestProto vote
@@ -119,13 +126,43 @@ final class RaftRequests implements RequestHandler {
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(
-            RaftServer.Division replica, AppendEntriesRequestProto append) throws IOException {
+            TabletStateMachine machine, RaftServer.Division replica, AppendEntriesRequestProto append)
+            throws IOException {
+        if (append.getLeaderTerm() >= replica.getInfo().getCurrentTerm()) {
+            requireSameHistory(machine, append);
+        }
         boolean truncates = replacesEntries(replica.getRaftLog(), append);
         CompletableFuture<AppendEntriesReplyProto> reply = configurations.append(replica, CommitGuard.limit(append));
         if (truncates) {
             awaitTruncation(replica, reply);
         }
         return reply.thenApply(answer -> ResponseFilter.filter(replica, append, answer));
+    }
+
+    /**
+     * Every leader has every applied entry. If one does not, Ratis and that leader would refuse each other for ever, so
+     * the replica is closed and copied from another. For a request of a leader that is not known to be deposed.
+     */
+    private static void requireSameHistory(TabletStateMachine machine, AppendEntriesRequestProto append)
+            throws IOException {
+        LogPosition applied = machine.applied();
+        if (append.hasPreviousLog()) {
+            requireSameHistory(machine, applied, TermIndex.valueOf(append.getPreviousLog()));
+        }
+        for (LogEntryProto entry : append.getEntriesList()) {
+            requireSameHistory(machine, applied, TermIndex.valueOf(entry));
+        }
+    }
+
+    private static void requireSameHistory(TabletStateMachine machine, LogPosition applied, TermIndex leaders)
+            throws IOException {
+        if (applied.contradicts(LogPosition.of(leaders))) {
+            IOException finding = new IOException("the replica has applied entry " + applied
+                    + ", but its leader has entry " + LogPosition.of(leaders)
+                    + "; writes that were acknowledged with the former may be lost");
+            machine.failures().accept(StoreFailure.damaged("the replicas differ", finding));
+            throw finding;
+        }
     }
 
     private static boolean replacesEntries(RaftLog log, AppendEntriesRequestProto append) {

@@ -340,6 +340,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         throttle.release();
+        Optional.ofNullable(division()).ifPresent(replica -> installer.truncateConflict(replica.getRaftLog()));
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -424,6 +425,10 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     LogPosition applied() {
         return LogPosition.of(getLastAppliedTermIndex());
+    }
+
+    ReplicaFailures failures() {
+        return failures;
     }
 
     private long appliedIndex() {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -32,8 +33,12 @@ public final class ImageStores implements TabletStore.Opener {
     /** Where the logs of all nodes have the entries with records. */
     public final List<EntryLocation> locations = new CopyOnWriteArrayList<>();
 
+    /** Gets the directory of each store that is about to be opened, on the thread that opens it. */
+    volatile Consumer<Path> beforeOpen = directory -> {};
+
     @Override
     public TabletStore open(TabletId tablet, Path directory) throws IOException {
+        beforeOpen.accept(directory);
         Path file = directory.resolve("image");
         MemoryStore rows = Files.exists(file) ? image(file).copy() : new MemoryStore();
         return new ImageStore(rows, directory);

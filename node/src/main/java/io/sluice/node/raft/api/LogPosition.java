@@ -22,6 +22,11 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
         return TermIndex.valueOf(term, index);
     }
 
+    /** Whether no log can have both entries. An index has one entry, and terms never fall within a log. */
+    public boolean contradicts(LogPosition other) {
+        return (term < other.term && index >= other.index) || (term > other.term && index <= other.index);
+    }
+
     @Override
     public int compareTo(LogPosition other) {
         int byTerm = Long.compare(term, other.term);

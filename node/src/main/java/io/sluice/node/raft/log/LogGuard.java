@@ -51,7 +51,10 @@ public final class LogGuard {
                     + ", but the stored rows are at index " + applied.index()
                     + ": acknowledged entries are lost");
         }
-        if (!segments.isEmpty()) {
+        if (end < applied.index()) {
+            // The node ended during an installation. Ratis would keep the open file, and could not append after it.
+            new StoredLog(storage.getStorageDir().getCurrentDir().toPath()).deleteFilesThrough(applied.index());
+        } else if (!segments.isEmpty()) {
             long start = number(START, segments.get(0).getPath());
             if (start > applied.index() + 1) {
                 throw new DamagedLogException("tablet " + tablet + ": the stored rows are at index " + applied.index()
