@@ -101,7 +101,8 @@ final class LinksTest {
         Links links = caller(serve("n2"));
         int bytes = (int) SendWindow.WINDOW_BYTES_MAX;
         CompletableFuture<SendWindow.Turn> next = new CompletableFuture<>();
-        SendWindow.Turn first = links.newSender(CALLEE).takeTurn(bytes, none -> {}).orElseThrow();
+        SendWindow.Turn first =
+                links.newSender(CALLEE).takeTurn(bytes, none -> {}).orElseThrow();
         assertThat(links.newSender(CALLEE).takeTurn(1, next::complete)).isEmpty();
 
         CompletableFuture<?> unanswered = links.append(CALLEE, request(UNANSWERED, bytes), first);
