@@ -34,7 +34,10 @@ public interface Duty {
         return false;
     }
 
-    /** Takes over a call instead of having it proposed at once; empty to leave it to others. */
+    /**
+     * Takes over a call instead of having it proposed at once; empty to leave it to others. An answer that does not
+     * come from the log must wait for {@link LeaderConfirmations}.
+     */
     default Optional<CompletableFuture<Reply>> serve(ForwardedCommand call) {
         return Optional.empty();
     }

@@ -18,9 +18,11 @@ import java.util.function.Supplier;
 /**
  * What the duties of one tablet work with.
  *
+ * @param term in which this node leads the tablet
  * @param executor runs work that reads rows, which must not block the callback threads of the Raft layer
  */
-public record LeaderContext(TabletId tablet, Tablets tablets, Supplier<Router> router, Timer timer, Executor executor) {
+public record LeaderContext(
+        TabletId tablet, long term, Tablets tablets, Supplier<Router> router, Timer timer, Executor executor) {
     public long logMillis() {
         return tablets.logMillis(tablet);
     }

@@ -60,7 +60,7 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
 
     @Override
     public void leaderReady(TabletId tablet, long term) {
-        LedTablet begun = new LedTablet(new LeaderContext(tablet, tablets.get(), router, timer, executor), term, kinds);
+        LedTablet begun = new LedTablet(new LeaderContext(tablet, term, tablets.get(), router, timer, executor), kinds);
         LedTablet former = led.put(tablet, begun);
         if (former != null) {
             former.end();

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 /** A tablet and its duties during one term in which this node leads it. */
 final class LedTablet {
     private final LeaderContext context;
-    private final long term;
     private final List<Duty> duties = new ArrayList<>();
 
     /** Resources that were deleted while the rows were read; empty once the duties have recovered. */
@@ -28,9 +27,8 @@ final class LedTablet {
     private volatile boolean recovered;
     private volatile boolean ended;
 
-    LedTablet(LeaderContext context, long term, List<KindDuties> kinds) {
+    LedTablet(LeaderContext context, List<KindDuties> kinds) {
         this.context = context;
-        this.term = term;
         OutboxDispatcher outbox = new OutboxDispatcher(context);
         kinds.forEach(kind -> duties.addAll(kind.create(context, outbox)));
         duties.add(outbox);
@@ -38,7 +36,7 @@ final class LedTablet {
     }
 
     long term() {
-        return term;
+        return context.term();
     }
 
     /** Reads all unfinished work from the rows, because the effects that former leaders got are lost. */

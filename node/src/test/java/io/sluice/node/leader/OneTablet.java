@@ -31,6 +31,14 @@ public final class OneTablet implements Tablets {
     /** Runs what answers whoever proposed. */
     public Executor answering = Runnable::run;
 
+    /** The reads that were asked of the leader. */
+    public final List<Query> reads = new ArrayList<>();
+
+    /** Runs what answers a read, as a majority's responses do. */
+    public Executor confirming = Runnable::run;
+
+    public long term = 1;
+
     private final MemoryStore store = new MemoryStore();
     private final Machine machine = Machines.create();
     private long nowMillis = 1_700_000_000_000L;
@@ -38,7 +46,7 @@ public final class OneTablet implements Tablets {
     private boolean deposed;
     private boolean slow;
 
-    /** No longer leads: what is proposed fails. */
+    /** No longer leads: what is proposed or read fails. */
     public void depose(boolean really) {
         deposed = really;
     }
@@ -100,7 +108,8 @@ public final class OneTablet implements Tablets {
 
     @Override
     public Optional<Replica> replica(TabletId tablet) {
-        throw new UnsupportedOperationException();
+        return Optional.of(new Replica(
+                tablet, "LEADER", true, term, Optional.empty(), index, index, 0, format(tablet), List.of()));
     }
 
     @Override
@@ -125,7 +134,15 @@ public final class OneTablet implements Tablets {
 
     @Override
     public CompletableFuture<Reply> query(TabletId tablet, Query query) {
-        return CompletableFuture.completedFuture(ask(query));
+        reads.add(query);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    if (deposed) {
+                        throw ProposeFailure.notLeader("deposed", Optional.empty());
+                    }
+                    return ask(query);
+                },
+                confirming);
     }
 
     @Override
@@ -161,6 +178,7 @@ public final class OneTablet implements Tablets {
     public LeaderContext context(TabletId id, Executor executor) {
         return new LeaderContext(
                 id,
+                term,
                 this,
                 () -> {
                     throw new AssertionError("the duty used the router");

@@ -57,7 +57,7 @@ final class OutboxDispatcherTest {
     private final Deque<Runnable> work = new ArrayDeque<>();
     private final Later timer = new Later();
     private final OutboxDispatcher dispatcher =
-            new OutboxDispatcher(new LeaderContext(HOME, home, () -> road, timer, work::add));
+            new OutboxDispatcher(new LeaderContext(HOME, 1, home, () -> road, timer, work::add));
 
     /** Brings commands to the other tablet, or does not. */
     private final class Road implements Router {
@@ -255,7 +255,7 @@ final class OutboxDispatcherTest {
         assertThat(destinations(home)).contains(AWAY);
 
         home.depose(false);
-        OutboxDispatcher next = new OutboxDispatcher(new LeaderContext(HOME, home, () -> road, timer, work::add));
+        OutboxDispatcher next = new OutboxDispatcher(new LeaderContext(HOME, 1, home, () -> road, timer, work::add));
         destinations(home).stream().filter(AWAY::equals).forEach(next::notice);
         work();
 

@@ -5,6 +5,7 @@ import io.netty.util.Timer;
 import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.leader.LeaderConfirmations;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.raft.api.PiggybackedReceive;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The long polls that wait for messages of one resource. A poll that would find nothing costs no log entry. It is
  * proposed when the state machine reports visible messages or something falls due, and gets an empty reply when its
- * wait time is over.
+ * wait time is over. Such a reply waits until the leader is confirmed, because another leader may have taken messages.
  *
  * <p>At the limit of waiting polls, a poll is still proposed if there are messages for it; otherwise it fails. An empty
  * reply would be worse, because clients pause after an error but poll again immediately after an empty reply.
@@ -36,10 +37,14 @@ final class LongPolls {
     /** Maximum number of polls that wait for one resource. */
     private static final int PARKED_MAX = 20_000;
 
+    /** A wait ends so long before its call's deadline, which leaves time for the confirmation. */
+    private static final long DEADLINE_MARGIN_MILLIS = 100;
+
     private final LongSupplier logMillis;
     private final LongSupplier steadyMillis;
     private final Timer timer;
     private final LongPollLimit.Share share;
+    private final LeaderConfirmations confirmations;
     private final Function<ForwardedCommand, CompletableFuture<Reply>> propose;
     private final Deque<Poll> parked = new ArrayDeque<>();
     /** The latest poll of each request id, for a caller that lost its reply and retries. */
@@ -74,47 +79,48 @@ final class LongPolls {
             LongSupplier steadyMillis,
             Timer timer,
             LongPollLimit limit,
+            LeaderConfirmations confirmations,
             Function<ForwardedCommand, CompletableFuture<Reply>> propose) {
         this.level = level;
         this.logMillis = logMillis;
         this.steadyMillis = steadyMillis;
         this.timer = timer;
         this.share = limit.shareOf(level.resource());
+        this.confirmations = confirmations;
         this.propose = propose;
     }
 
     /** Answers a poll immediately or when there is something for it. */
     CompletableFuture<Reply> enter(ForwardedCommand call, int wanted) {
         Poll poll;
-        Poll replaced = null;
-        List<Poll> through;
+        Poll unserved = null;
+        List<Poll> through = List.of();
         synchronized (this) {
             long now = logMillis.getAsLong();
             long waitMillis = call.waitMillis().orElse(level.waitMillis());
-            long leftMillis = TimeUnit.NANOSECONDS.toMillis(call.deadlineNanos() - System.nanoTime());
-            boolean full = waitMillis > 0 && (parked.size() >= PARKED_MAX || share.isTaken());
-            boolean waits = waitMillis > 0 && !full;
-            poll = new Poll(call, wanted, steadyMillis.getAsLong() + (waits ? Math.min(waitMillis, leftMillis) : 0));
+            long leftMillis =
+                    TimeUnit.NANOSECONDS.toMillis(call.deadlineNanos() - System.nanoTime()) - DEADLINE_MARGIN_MILLIS;
+            boolean ended = call.callerGone().isDone();
+            boolean full = !ended && waitMillis > 0 && (parked.size() >= PARKED_MAX || share.isTaken());
+            boolean waits = !ended && waitMillis > 0 && !full;
+            long untilMillis = steadyMillis.getAsLong() + (waits ? Math.min(waitMillis, leftMillis) : 0);
+            poll = new Poll(call, wanted, untilMillis, confirmations.mark());
             if (closed) {
-                poll.result.completeExceptionally(gone());
-                return poll.result;
+                return CompletableFuture.failedFuture(gone());
             }
-            if (call.callerGone().isDone()) {
-                return CompletableFuture.completedFuture(nothing());
+            if (ended && hasSomething(now)) {
+                // It must lease nothing. But a stopping node ends polls whose callers still listen.
+                return CompletableFuture.failedFuture(ProposeFailure.cutOff("the poll was ended before it arrived"));
             }
             if (full && !hasSomething(now)) {
                 return CompletableFuture.failedFuture(refuse());
             }
-            if (!waits) {
-                if (level.visible() <= 0 && !level.limited() && level.dueMillis() > now) {
-                    return CompletableFuture.completedFuture(nothing());
-                }
-                claimed += wanted;
-                through = List.of(poll);
+            if (ended || (!waits && level.visible() <= 0 && !level.limited() && level.dueMillis() > now)) {
+                unserved = poll;
             } else {
-                Poll former = remember(poll);
-                if (former == null || removeParked(former)) {
-                    replaced = former;
+                Poll former = waits ? remember(poll) : null;
+                if (waits && (former == null || removeParked(former))) {
+                    unserved = former;
                     parked.add(poll);
                     count();
                     through = admit();
@@ -122,16 +128,14 @@ final class LongPolls {
                         park(poll);
                     }
                 } else {
-                    // The previous attempt is already proposed, so this one is too: the log answers both with the same
-                    // reply.
+                    // If the previous attempt is already proposed, this one is too: the log gives both the same reply.
                     claimed += wanted;
                     through = List.of(poll);
                 }
             }
         }
-        if (replaced != null) {
-            replaced.unpark();
-            replaced.result.complete(new QueueReply.Received(List.of()));
+        if (unserved != null) {
+            answerEmpty(unserved);
         }
         through.forEach(this::go);
         if (poll.untilMillis > steadyMillis.getAsLong()) {
@@ -292,25 +296,28 @@ final class LongPolls {
         }
     }
 
-    /** The empty reply, with the reason if messages exist but are held back. */
-    private Reply nothing() {
-        return new QueueReply.Received(List.of(), level.reason());
+    /** Ends a poll that is not parked, with the reason if messages exist but are held back. Call without the lock. */
+    private void answerEmpty(Poll poll) {
+        Reply nothing;
+        synchronized (this) {
+            poll.unpark();
+            nothing = new QueueReply.Received(List.of(), level.reason());
+        }
+        if (!poll.result.isDone()) {
+            var unused = confirmations
+                    .since(poll.arrivalMark)
+                    .whenComplete((done, failure) -> poll.finish(nothing, failure));
+        }
     }
 
     private void leave(Poll poll) {
-        boolean was;
-        Reply nothing;
         synchronized (this) {
-            nothing = nothing();
-            was = removeParked(poll);
-            if (was) {
-                newest.remove(poll.call.requestId(), poll);
-                poll.unpark();
+            if (!removeParked(poll)) {
+                return;
             }
+            newest.remove(poll.call.requestId(), poll);
         }
-        if (was) {
-            poll.result.complete(nothing);
-        }
+        answerEmpty(poll);
     }
 
     private boolean removeParked(Poll poll) {

@@ -15,6 +15,9 @@ final class Poll {
     /** End of the wait time, on the steady clock of the {@link LongPolls}. */
     final long untilMillis;
 
+    /** Its arrival, as a mark of the leader's confirmations. */
+    final long arrivalMark;
+
     final CompletableFuture<Reply> result = new CompletableFuture<>();
 
     @Nullable
@@ -25,10 +28,11 @@ final class Poll {
     /** Whether the poll joined the entry with the messages that it waits for. */
     boolean piggybacked;
 
-    Poll(ForwardedCommand call, int wanted, long untilMillis) {
+    Poll(ForwardedCommand call, int wanted, long untilMillis, long arrivalMark) {
         this.call = call;
         this.wanted = wanted;
         this.untilMillis = untilMillis;
+        this.arrivalMark = arrivalMark;
     }
 
     /** Whether nobody waits for the reply any more. */

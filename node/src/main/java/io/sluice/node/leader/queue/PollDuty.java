@@ -8,6 +8,7 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
+import io.sluice.node.leader.LeaderConfirmations;
 import io.sluice.node.leader.LeaderContext;
 import io.sluice.node.leader.OutboxDispatcher;
 import io.sluice.node.machine.Effect;
@@ -38,6 +39,7 @@ public final class PollDuty implements Duty {
 
     private final LeaderContext context;
     private final LongPollLimit limit;
+    private final LeaderConfirmations confirmations;
     private final Map<ResourceId, LongPolls> queues = new ConcurrentHashMap<>();
 
     private final OutboxDispatcher dispatcher;
@@ -45,6 +47,7 @@ public final class PollDuty implements Duty {
     PollDuty(LeaderContext context, LongPollLimit limit, OutboxDispatcher dispatcher) {
         this.context = context;
         this.limit = limit;
+        this.confirmations = new LeaderConfirmations(context);
         this.dispatcher = dispatcher;
     }
 
@@ -126,6 +129,7 @@ public final class PollDuty implements Duty {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 context.timer(),
                 limit,
+                confirmations,
                 this::propose);
     }
 

@@ -12,6 +12,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TopicCommand;
+import io.sluice.node.leader.LeaderConfirmations;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.quota.AccountState;
@@ -60,10 +61,18 @@ public final class QuotaGuard implements LocalTablets {
                 .flatMap(owners)
                 .filter(owner ->
                         owner.isOverQuota() && leader.leads(tablet) && !tablets.answered(tablet, call.requestId()))
-                .map(owner -> CompletableFuture.completedFuture(refusal(owner)))
+                .map(owner -> refuseUnlessApplied(tablet, call, owner))
                 .orElseGet(() -> leader.execute(tablet, call));
         var unused = reply.thenAccept(refusals::count);
         return reply;
+    }
+
+    /** Only a confirmed leader knows that no other has applied the call. */
+    private CompletableFuture<Reply> refuseUnlessApplied(TabletId tablet, ForwardedCommand call, AccountState owner) {
+        return leader.query(tablet, LeaderConfirmations.EMPTY_READ)
+                .thenCompose(confirmed -> tablets.answered(tablet, call.requestId())
+                        ? leader.execute(tablet, call)
+                        : CompletableFuture.completedFuture(refusal(owner)));
     }
 
     @Override

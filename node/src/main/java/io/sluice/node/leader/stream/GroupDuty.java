@@ -5,6 +5,7 @@ import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
+import io.sluice.node.leader.LeaderConfirmations;
 import io.sluice.node.leader.LeaderContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
@@ -33,6 +34,7 @@ final class GroupDuty implements Duty {
     private static final int TICKS_PER_WEIGHING = 40;
 
     private final LeaderContext context;
+    private final LeaderConfirmations confirmations;
     private final Map<Key, ConsumerGroup> groups = new HashMap<>();
     private final Map<Long, Seen> members = new HashMap<>();
     private CompletableFuture<Void> weighing = CompletableFuture.allOf();
@@ -47,6 +49,7 @@ final class GroupDuty implements Duty {
 
     GroupDuty(LeaderContext context) {
         this.context = context;
+        this.confirmations = new LeaderConfirmations(context);
     }
 
     @Override
@@ -79,10 +82,14 @@ final class GroupDuty implements Duty {
 
     @Override
     public Optional<CompletableFuture<Reply>> serve(ForwardedCommand call) {
-        return call.command() instanceof ConsumerCommand.Heartbeat beat
-                ? Optional.of(CompletableFuture.completedFuture(new ConsumerReply.Versions(
-                        beat.members().stream().map(this::heard).toList())))
-                : Optional.empty();
+        return call.command() instanceof ConsumerCommand.Heartbeat beat ? Optional.of(answer(beat)) : Optional.empty();
+    }
+
+    /** A deposed leader must not keep sessions going whose shards its successor has given to others. */
+    private CompletableFuture<Reply> answer(ConsumerCommand.Heartbeat beat) {
+        Reply versions = new ConsumerReply.Versions(
+                beat.members().stream().map(this::heard).toList());
+        return confirmations.since(confirmations.mark()).thenApply(confirmed -> versions);
     }
 
     private synchronized long heard(long member) {

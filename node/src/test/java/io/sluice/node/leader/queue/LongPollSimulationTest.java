@@ -6,11 +6,14 @@ import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.leader.LeaderConfirmations;
 import io.sluice.node.leader.ManualTimer;
+import io.sluice.node.leader.OneTablet;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.PiggybackedReceive;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayDeque;
@@ -47,6 +50,7 @@ final class LongPollSimulationTest {
             timer::nowMillis,
             timer,
             new LongPollLimit(LongPollLimit.MAX, queue -> Optional.empty(), () -> {}),
+            new LeaderConfirmations(new OneTablet().context(new TabletId(1), Runnable::run)),
             this::propose);
     private long visible;
     private long received;

@@ -7,11 +7,14 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.leader.LeaderConfirmations;
 import io.sluice.node.leader.ManualTimer;
+import io.sluice.node.leader.OneTablet;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.model.quota.Quota;
@@ -38,8 +41,10 @@ class LongPollsTest {
     private final AtomicInteger refusedByQuota = new AtomicInteger();
     private final LongPollLimit limit =
             new LongPollLimit(3, queue -> Optional.ofNullable(owners.get(queue)), refusedByQuota::incrementAndGet);
+    private final LeaderConfirmations confirmations =
+            new LeaderConfirmations(new OneTablet().context(new TabletId(1), Runnable::run));
     private final LongPolls longPolls =
-            new LongPolls(level(0), timer::nowMillis, timer::nowMillis, timer, limit, call -> {
+            new LongPolls(level(0), timer::nowMillis, timer::nowMillis, timer, limit, confirmations, call -> {
                 CompletableFuture<Reply> reply = new CompletableFuture<>();
                 proposed.add(reply);
                 return reply;
@@ -62,7 +67,13 @@ class LongPollsTest {
     @Test
     void pollsThatFindNoSeatOnTheNodeAreToldToComeAgain() throws Exception {
         LongPolls other = new LongPolls(
-                level(0), timer::nowMillis, timer::nowMillis, timer, limit, call -> new CompletableFuture<>());
+                level(0),
+                timer::nowMillis,
+                timer::nowMillis,
+                timer,
+                limit,
+                confirmations,
+                call -> new CompletableFuture<>());
         CompletableFuture<Reply> first = longPolls.enter(poll(10, 5_000), 10);
         var unused = List.of(longPolls.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10));
 
@@ -110,13 +121,20 @@ class LongPollsTest {
                 timer::nowMillis,
                 timer,
                 limit,
+                confirmations,
                 call -> new CompletableFuture<>());
     }
 
     @Test
     void aPollThatFindsNoSeatGetsWhatIsThereAllTheSame() {
         LongPolls other = new LongPolls(
-                level(0), timer::nowMillis, timer::nowMillis, timer, limit, call -> new CompletableFuture<>());
+                level(0),
+                timer::nowMillis,
+                timer::nowMillis,
+                timer,
+                limit,
+                confirmations,
+                call -> new CompletableFuture<>());
         var unused = List.of(
                 other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10));
         longPolls.update(level(15));
@@ -138,7 +156,13 @@ class LongPollsTest {
     @Test
     void aPollThatFindsNoSeatGetsWhatFallsDue() throws Exception {
         LongPolls other = new LongPolls(
-                level(0), timer::nowMillis, timer::nowMillis, timer, limit, call -> new CompletableFuture<>());
+                level(0),
+                timer::nowMillis,
+                timer::nowMillis,
+                timer,
+                limit,
+                confirmations,
+                call -> new CompletableFuture<>());
         var unused = List.of(
                 other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10));
         longPolls.update(new Effect.Level(QUEUE, 0, false, timer.nowMillis() + 1_000, 0));
@@ -269,6 +293,16 @@ class LongPollsTest {
         assertThat(longPolls.hasParked()).isFalse();
         assertThat(longPolls.enter(call, 10)).isCompletedWithValue(received(0));
         longPolls.update(level(1));
+        assertThat(proposed).isEmpty();
+    }
+
+    @Test
+    void anEndedPollDoesNotDenyTheMessagesThatItLeaves() {
+        ForwardedCommand call = poll(10, 20_000);
+        call.callerGone().complete(null);
+        longPolls.update(level(1));
+
+        assertThat(longPolls.enter(call, 10)).isCompletedExceptionally();
         assertThat(proposed).isEmpty();
     }
 

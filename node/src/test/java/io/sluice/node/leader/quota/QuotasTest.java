@@ -1,6 +1,7 @@
 package io.sluice.node.leader.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.peer.ForwardedCommand;
@@ -85,6 +86,18 @@ final class QuotasTest implements ClusterReader {
         call(large, new QueueCommand.Purge(large.resource(), true));
         round();
         assertThat(send(small, 1)).isInstanceOf(QueueReply.Sent.class);
+    }
+
+    @Test
+    void aDeposedLeaderRefusesNothingThatItsSuccessorMayHaveStored() {
+        CatalogReply.Placed queue = createQueue(FLOODING, "q");
+        send(queue, 2_000);
+        setBytes(FLOODING, 1_000);
+        round();
+
+        tablets.get(queue.tablet().value()).depose(true);
+
+        assertThatThrownBy(() -> send(queue, 1)).hasMessageContaining("deposed");
     }
 
     @Test

@@ -49,7 +49,7 @@ final class TopicDutiesTest {
                 new TopicCommand.Publish(TOPIC, List.of(new Publication(new Bytes(new byte[1]), 1, "", "", false))));
 
         LeaderContext context =
-                new LeaderContext(new TabletId(1), tablet, FakeRouter::new, new ManualTimer(), tasks::add);
+                new LeaderContext(new TabletId(1), 1, tablet, FakeRouter::new, new ManualTimer(), tasks::add);
         TopicDuties duties = new TopicDuties(
                 CompletableFuture.completedFuture(new RecordingFanouts()),
                 tasks::add,
