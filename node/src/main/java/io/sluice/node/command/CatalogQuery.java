@@ -84,9 +84,16 @@ public sealed interface CatalogQuery extends Query {
      * Lists names of active resources in the catalog, in order. Replies with {@link CatalogReply.Names}.
      *
      * @param after only greater names; empty to start at the first
+     * @param skippedMax after passing over so many names that are not active, the reply tells where to resume. Release
+     *     0.4 cannot resume and sends 0, for no limit
      */
-    record ListNames(ResourceKind kind, String account, String prefix, String after, int namesMax)
+    record ListNames(ResourceKind kind, String account, String prefix, String after, int namesMax, int skippedMax)
             implements CatalogQuery {
+
+        public ListNames(ResourceKind kind, String account, String prefix, String after, int namesMax) {
+            this(kind, account, prefix, after, namesMax, Limits.PAGE_MAX);
+        }
+
         @Override
         public int formatMin() {
             return kind.formatMin();

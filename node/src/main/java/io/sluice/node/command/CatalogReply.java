@@ -35,8 +35,17 @@ public sealed interface CatalogReply extends Reply {
         }
     }
 
-    /** A page of names; {@code more} is true if greater names exist. */
-    record Names(List<ResourceName> names, boolean more) implements CatalogReply {
+    /**
+     * A page of names.
+     *
+     * @param more whether greater names exist; unknown if the listing was interrupted
+     * @param resumeAfter the last name that an interrupted listing has looked at; empty if the page is complete
+     */
+    record Names(List<ResourceName> names, boolean more, String resumeAfter) implements CatalogReply {
+
+        public Names(List<ResourceName> names, boolean more) {
+            this(names, more, "");
+        }
 
         public Names {
             names = List.copyOf(names);

@@ -68,8 +68,8 @@ public sealed interface ConsumerQuery extends Query {
         }
     }
 
-    /** Lists the streams that have groups. */
-    record ListStreams() implements ConsumerQuery {
+    /** Lists a page of the streams that have groups, after an id. Only for a node's own replica. */
+    record ListStreams(long after) implements ConsumerQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.listStreams(this, context);

@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
@@ -102,11 +103,17 @@ public sealed interface StreamQuery extends Query {
     }
 
     /**
-     * Counts the shards of an account and lists its on-demand streams.
+     * Counts the shards of an account and lists its on-demand streams, within a page of all streams.
      *
      * @param account empty for all
+     * @param after only streams with a greater id
+     * @param streamsMax how many streams of any account to look at. Release 0.4 sends 0, for no limit
      */
-    record Inventory(String account) implements StreamQuery {
+    record Inventory(String account, long after, int streamsMax) implements StreamQuery {
+
+        public static Inventory after(String account, long stream) {
+            return new Inventory(account, stream, Limits.PAGE_MAX);
+        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

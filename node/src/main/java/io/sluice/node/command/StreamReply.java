@@ -71,8 +71,12 @@ public sealed interface StreamReply extends Reply {
         }
     }
 
-    /** The streams of an account. */
-    record Inventory(int openShards, List<ResourceId> onDemand) implements StreamReply {
+    /**
+     * The streams of an account within one page.
+     *
+     * @param resumeAfter the id after which the next page begins; 0 after the last page
+     */
+    record Inventory(int openShards, List<ResourceId> onDemand, long resumeAfter) implements StreamReply {
         public Inventory {
             onDemand = List.copyOf(onDemand);
         }

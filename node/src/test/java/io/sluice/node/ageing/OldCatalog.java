@@ -189,11 +189,6 @@ final class OldCatalog {
         assertThat(tablet.store().read(StoredPlacement::get).generation(DATA)).isOne();
         assertThat(tablet.rowCounts().get(TableId.RETIRED))
                 .isEqualTo(tablet.rowCounts().get(TableId.RESOURCES));
-        // A listing passes over all names that were deleted in the last minute.
-        tablet.pass(Duration.ofMillis(Limits.NAME_BLOCKED_MILLIS));
-        while (((CatalogReply.Cluster) tablet.ask(new CatalogQuery.DescribeCluster())).unblockable()) {
-            tablet.apply(new CatalogCommand.Unblock());
-        }
     }
 
     private static void fillStream(AgeingTablet tablet, int size) {

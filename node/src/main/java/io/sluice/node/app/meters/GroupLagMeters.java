@@ -53,10 +53,7 @@ public final class GroupLagMeters {
     }
 
     public void measure() {
-        Stream<ResourceId> streams = tablets.leads(TabletId.CATALOG)
-                ? catalog(new ConsumerQuery.ListStreams(), ConsumerReply.Streams.class)
-                        .flatMap(found -> found.streams().stream())
-                : Stream.empty();
+        Stream<ResourceId> streams = tablets.leads(TabletId.CATALOG) ? streamsWithGroups() : Stream.empty();
         Map<Tags, Number> recordsShown = new HashMap<>();
         Map<Tags, Number> secondsShown = new HashMap<>();
         update(streams.flatMap(this::groups).collect(Collectors.toSet()));
@@ -69,6 +66,20 @@ public final class GroupLagMeters {
                 });
         records.show(recordsShown);
         seconds.show(secondsShown);
+    }
+
+    private Stream<ResourceId> streamsWithGroups() {
+        return Stream.iterate(
+                        streamsAfter(0),
+                        page -> !page.isEmpty(),
+                        page -> streamsAfter(page.get(page.size() - 1).value()))
+                .flatMap(List::stream);
+    }
+
+    private List<ResourceId> streamsAfter(long stream) {
+        return catalog(new ConsumerQuery.ListStreams(stream), ConsumerReply.Streams.class)
+                .flatMap(found -> found.streams().stream())
+                .toList();
     }
 
     private Stream<ConsumerQuery.Describe> groups(ResourceId stream) {

@@ -15,6 +15,7 @@ import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.CatalogPages;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalSummary;
@@ -82,14 +83,13 @@ record Replicas(Tablets tablets, Router router, NearestReplicas nearest) {
     }
 
     List<ResourceName> names(ResourceKind kind, String account) {
+        CatalogPages catalog = new CatalogPages(query -> CompletableFuture.completedFuture(
+                read(TabletId.CATALOG, query, Reply.class).orElseThrow()));
         List<ResourceName> names = new ArrayList<>();
         for (boolean more = true; more && names.size() < RESOURCES_MAX; ) {
             String after = names.isEmpty() ? "" : names.get(names.size() - 1).name();
-            CatalogReply.Names page = read(
-                            TabletId.CATALOG,
-                            new CatalogQuery.ListNames(kind, account, "", after, PAGE),
-                            CatalogReply.Names.class)
-                    .orElseThrow();
+            CatalogReply.Names page = catalog.names(new CatalogQuery.ListNames(kind, account, "", after, PAGE))
+                    .join();
             names.addAll(page.names());
             more = page.more();
         }

@@ -14,6 +14,7 @@ import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueuePages;
 import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.CatalogPages;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
@@ -57,18 +58,12 @@ final class QueueDirectory {
             return ApiFailure.future(problem);
         }
         ResourceName any = new ResourceName(ResourceKind.QUEUE, call.account(), ANY);
+        CatalogPages catalog = new CatalogPages(query -> routing.query(call, TabletId.CATALOG, query));
         return routing.permit(call, any)
                 .thenCompose(allowed -> QueuePages.after(request.getNextToken())
-                        .compose(after -> routing.query(
-                                call,
-                                TabletId.CATALOG,
-                                new CatalogQuery.ListNames(
-                                        ResourceKind.QUEUE,
-                                        call.account(),
-                                        request.getQueueNamePrefix(),
-                                        after,
-                                        namesMax))))
-                .thenApply(reply -> page(call, (CatalogReply.Names) reply, request.hasMaxResults()));
+                        .compose(after -> catalog.names(new CatalogQuery.ListNames(
+                                ResourceKind.QUEUE, call.account(), request.getQueueNamePrefix(), after, namesMax))))
+                .thenApply(names -> page(call, names, request.hasMaxResults()));
     }
 
     private ListQueuesResponse page(ApiCall call, CatalogReply.Names names, boolean paged) {

@@ -94,10 +94,9 @@ public class ResourceRouting {
 
     /** A page of the caller's resources of a kind, if the caller may list them. */
     public CompletableFuture<CatalogReply.Names> names(ApiCall call, ResourceKind kind, String after, int countMax) {
-        Query list = new CatalogQuery.ListNames(kind, call.account(), "", after, countMax);
+        var list = new CatalogQuery.ListNames(kind, call.account(), "", after, countMax);
         return permit(call, new ResourceName(kind, call.account(), "*"))
-                .thenCompose(allowed -> query(call, TabletId.CATALOG, list))
-                .thenApply(CatalogReply.Names.class::cast);
+                .thenCompose(allowed -> new CatalogPages(query -> query(call, TabletId.CATALOG, query)).names(list));
     }
 
     /** Finds a resource without checking access, for a listing that was permitted as a whole. */

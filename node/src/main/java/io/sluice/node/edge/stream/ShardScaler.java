@@ -36,18 +36,26 @@ public record ShardScaler(Router router, LocalShards local, LongSupplier clockMi
     /** Measures on the calling thread. */
     public CompletableFuture<Void> round() {
         List<StreamCommand> changes = new ArrayList<>();
-        for (ResourceId stream : local.read(
-                        TabletId.CATALOG, new StreamQuery.Inventory(""), StreamReply.Inventory.class)
-                .map(StreamReply.Inventory::onDemand)
-                .orElse(List.of())) {
-            try {
-                local.read(TabletId.CATALOG, new StreamQuery.Describe(stream, true), StreamReply.Described.class)
-                        .ifPresent(found -> changes.addAll(plan(stream, found)));
-            } catch (ApiFailure unreadable) {
-                LOG.debug("cannot measure a stream now resource={}", stream, unreadable);
-            }
-        }
+        long after = 0;
+        do {
+            StreamReply.Inventory page = local.read(
+                            TabletId.CATALOG, StreamQuery.Inventory.after("", after), StreamReply.Inventory.class)
+                    .orElse(new StreamReply.Inventory(0, List.of(), 0));
+            page.onDemand().forEach(stream -> changes.addAll(plan(stream)));
+            after = page.resumeAfter();
+        } while (after != 0);
         return Futures.inOrder(router.leaderless().isEmpty() ? changes : List.of(), this::apply);
+    }
+
+    private List<StreamCommand> plan(ResourceId stream) {
+        try {
+            return local.read(TabletId.CATALOG, new StreamQuery.Describe(stream, true), StreamReply.Described.class)
+                    .map(found -> plan(stream, found))
+                    .orElse(List.of());
+        } catch (ApiFailure unreadable) {
+            LOG.debug("cannot measure a stream now resource={}", stream, unreadable);
+            return List.of();
+        }
     }
 
     private List<StreamCommand> plan(ResourceId stream, StreamReply.Described found) {

@@ -19,6 +19,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.resource.CatalogPages;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.stream.put.RecordBatcher;
@@ -157,9 +158,8 @@ final class StreamDirectory {
 
     CompletableFuture<DescribeLimitsResponse> limits(ApiCall call) {
         return routing.permitAccount(call)
-                .thenCompose(
-                        allowed -> routing.query(call, TabletId.CATALOG, new StreamQuery.Inventory(call.account())))
-                .thenApply(StreamReply.Inventory.class::cast)
+                .thenCompose(allowed -> new CatalogPages(query -> routing.query(call, TabletId.CATALOG, query))
+                        .streamCounts(call.account()))
                 .thenCompose(streams -> channelCount(call)
                         .thenApply(channels -> DescribeLimitsResponse.newBuilder()
                                 .setChannelCount(channels)
@@ -167,7 +167,7 @@ final class StreamDirectory {
                                 .setShardLimit(NO_QUOTA)
                                 .setOpenShardCount(streams.openShards())
                                 .setOnDemandStreamCountLimit(NO_QUOTA)
-                                .setOnDemandStreamCount(streams.onDemand().size())
+                                .setOnDemandStreamCount(streams.onDemand())
                                 .build()));
     }
 

@@ -54,22 +54,27 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
         Keys.Text start = CatalogTables.nameKey(new ResourceName(query.kind(), query.account(), from));
         Keys.Text end =
                 CatalogTables.nameKey(new ResourceName(query.kind(), query.account(), query.prefix() + AFTER_ALL));
+        int nameOffset = start.value().length() - from.length();
+        int[] skipped = {0};
+        String[] resumeAfter = {""};
         context.view().scan(CatalogTables.NAMES, start, end, (key, name) -> {
-            if (name.blockedUntilMillis() != 0) {
+            String text = key.value().substring(nameOffset);
+            if (text.equals(query.after())) {
                 return true;
             }
-            Optional<ResourceName> active = resource(context.view(), name.resource())
-                    .filter(row -> row.state() == State.ACTIVE)
-                    .map(ResourceRow::name)
-                    .filter(one -> !one.name().equals(query.after()));
-            if (active.isPresent() && names.size() == query.namesMax()) {
-                more[0] = true;
-                return false;
+            Optional<ResourceName> active = name.blockedUntilMillis() != 0
+                    ? Optional.empty()
+                    : resource(context.view(), name.resource())
+                            .filter(row -> row.state() == State.ACTIVE)
+                            .map(ResourceRow::name);
+            if (active.isEmpty()) {
+                resumeAfter[0] = ++skipped[0] == query.skippedMax() ? text : "";
+                return resumeAfter[0].isEmpty();
             }
-            active.ifPresent(names::add);
-            return true;
+            more[0] = names.size() == query.namesMax();
+            return !more[0] && names.add(active.get());
         });
-        return new CatalogReply.Names(names, more[0]);
+        return new CatalogReply.Names(names, more[0], resumeAfter[0]);
     }
 
     /** A page of the active resources that send their dead letters to another one. */

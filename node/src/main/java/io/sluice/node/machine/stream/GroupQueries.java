@@ -14,11 +14,11 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** The queries of consumer groups and pipes. */
 final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
+    private static final int STREAMS_PAGE_MAX = 100;
+
     static final Keys.TextIn FIRST = new Keys.TextIn(Keys.OfResource.FIRST.resource(), "");
     static final Keys.TextIn END = new Keys.TextIn(Keys.OfResource.END.resource(), "");
 
@@ -77,12 +77,14 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
 
     @Override
     public Reply listStreams(ConsumerQuery.ListStreams query, View view) {
-        SortedSet<ResourceId> streams = new TreeSet<>();
-        view.scan(StreamTables.GROUPS, FIRST, END, (key, group) -> {
-            streams.add(key.resource());
-            return true;
-        });
-        return new ConsumerReply.Streams(List.copyOf(streams));
+        List<ResourceId> streams = new ArrayList<>();
+        // One seek for each stream, because it can have thousands of groups.
+        for (int sought = 0; sought == streams.size() && sought < STREAMS_PAGE_MAX; sought++) {
+            long after = sought == 0 ? query.after() : streams.get(sought - 1).value();
+            Keys.TextIn from = new Keys.TextIn(new ResourceId(after + 1), "");
+            view.scan(StreamTables.GROUPS, from, END, (key, group) -> !streams.add(key.resource()));
+        }
+        return new ConsumerReply.Streams(streams);
     }
 
     @Override

@@ -99,7 +99,10 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     public Reply inventory(StreamQuery.Inventory query, ReadContext context) {
         int[] shards = {0};
         List<ResourceId> onDemand = new ArrayList<>();
-        context.view().scan(StreamTables.DEFINITIONS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, definition) -> {
+        int[] streams = {0};
+        long[] resumeAfter = {0};
+        Keys.OfResource first = new Keys.OfResource(new ResourceId(query.after() + 1));
+        context.view().scan(StreamTables.DEFINITIONS, first, Keys.OfResource.END, (key, definition) -> {
             if (query.account().isEmpty()
                     || context.view()
                             .get(CatalogTables.RESOURCES, key)
@@ -111,9 +114,10 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                     onDemand.add(key.resource());
                 }
             }
-            return true;
+            resumeAfter[0] = ++streams[0] == query.streamsMax() ? key.resource().value() : 0;
+            return resumeAfter[0] == 0;
         });
-        return new StreamReply.Inventory(shards[0], onDemand);
+        return new StreamReply.Inventory(shards[0], onDemand, resumeAfter[0]);
     }
 
     @Override
