@@ -27,6 +27,8 @@ public sealed interface TopicQuery extends Query {
 
         R routes(Routes query, T context);
 
+        R formerVersions(FormerVersions query, T context);
+
         R statistics(Statistics query, T context);
 
         R archived(Archived query, T context);
@@ -80,11 +82,26 @@ public sealed interface TopicQuery extends Query {
         }
     }
 
-    /** Reads the subscription versions that apply to undelivered or future messages. */
+    /** Reads the current subscription versions. */
     record Routes(ResourceId topic) implements TopicQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.routes(this, context);
+        }
+    }
+
+    /**
+     * Reads a page of the replaced versions that undelivered messages need, ordered by their end and then by id.
+     * Replies with {@link TopicReply.Subscriptions}, which has {@code more} if the page is full. Only for a node's own
+     * replica: it has no format of its own, so another node may not know it.
+     *
+     * @param until the end of the first version wanted
+     * @param subscription the lowest id wanted among the versions with that end
+     */
+    record FormerVersions(ResourceId topic, long until, long subscription, int countMax) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.formerVersions(this, context);
         }
     }
 

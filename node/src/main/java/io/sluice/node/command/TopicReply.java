@@ -43,7 +43,7 @@ public sealed interface TopicReply extends Reply {
     /** The subscription that was made, or existed. */
     record Subscribed(SubscriptionVersion subscription) implements TopicReply {}
 
-    /** Subscriptions in the order of their ids. */
+    /** A page of subscriptions, or of their versions. */
     record Subscriptions(List<SubscriptionVersion> subscriptions, boolean more) implements TopicReply {
         public Subscriptions {
             subscriptions = List.copyOf(subscriptions);
@@ -83,7 +83,7 @@ public sealed interface TopicReply extends Reply {
         }
     }
 
-    /** Where the messages of a topic go. */
+    /** Where the messages of a topic go from now on. */
     record Routes(
             long revision,
             TopicSettings settings,

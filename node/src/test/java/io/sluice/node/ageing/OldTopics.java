@@ -47,6 +47,7 @@ final class OldTopics {
             new TopicQuery.GetSubscription(TOPIC, FIRST_SUBSCRIPTION),
             new TopicQuery.ListSubscriptions(TOPIC, 0, 100),
             new TopicQuery.Undelivered(TOPIC, 0),
+            new TopicQuery.FormerVersions(TOPIC, 0, 0, 100),
             new TopicQuery.Archived(TOPIC, 0),
             new TopicQuery.DueDeliveries(TOPIC, FIRST_SUBSCRIPTION, List.of(), 100),
             new TopicQuery.ListAttempts(TOPIC, FIRST_SUBSCRIPTION, 0),

@@ -125,6 +125,7 @@ record JournalActions(Function<String, ResourceId> ids) {
                     case "due-deliveries" -> new TopicQuery.DueDeliveries(id(), line.number("id", 0), List.of(), 100);
                     case "attempts" -> new TopicQuery.ListAttempts(id(), line.number("id", 0), 0);
                     case "routes" -> new TopicQuery.Routes(id());
+                    case "former-versions" -> new TopicQuery.FormerVersions(id(), 0, 0, 100);
                     case "stream-describe" -> new StreamQuery.Describe(id(), true);
                     case "consumers" -> new StreamQuery.Consumers(id());
                     case "lag" -> new StreamQuery.Lag(id(), 0, line.number("from", 0));

@@ -14,6 +14,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * What one revision of a topic does with its messages. The {@code edge} layer implements it, because only that layer
@@ -22,6 +23,9 @@ import java.util.concurrent.CompletableFuture;
 public interface Fanout {
     /** One route for each subscription version. */
     List<Route> routes();
+
+    /** The same revision with other versions. Those that it keeps are not compiled again. */
+    Fanout with(Predicate<SubscriptionVersion> kept, List<SubscriptionVersion> added);
 
     Message open(JournalBatch message, boolean replayed);
 

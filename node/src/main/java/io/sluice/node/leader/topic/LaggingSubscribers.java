@@ -6,12 +6,14 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.raft.api.ProposeFailure;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -23,6 +25,9 @@ import java.util.stream.Collectors;
 final class LaggingSubscribers {
     private final Map<Key, Lag> lags = new LinkedHashMap<>();
     private final Map<Key, TabletId> found = new ConcurrentHashMap<>();
+    /** The subscriptions that rounds have left out for each lag. Some may have ended since. */
+    private final Map<Key, Set<Long>> leftOut = new HashMap<>();
+
     private final FullQueues fullQueues = new FullQueues();
 
     // Both stay as they are during a round, or its end would advance subscribers that it has left out.
@@ -87,26 +92,46 @@ final class LaggingSubscribers {
         return waits;
     }
 
-    /** What the next leader needs to go on from a live position; empty if nobody is behind, or too many are. */
+    /**
+     * What the next leader needs to go on from a live position; empty if nobody is behind, or too many are. Call it
+     * after each live round with its routes, because later ones lack the subscriptions that have ended.
+     */
     Optional<DeliveryProgress> progress(List<Fanout.Route> routes, long liveNext) {
+        leftOut.keySet().retainAll(lags.keySet());
         if (lags.isEmpty()) {
             return Optional.empty();
         }
-        List<Long> behind = routes.stream()
-                .filter(route -> !isLive(route))
-                .map(route -> route.subscription().id())
-                .distinct()
-                .toList();
+        routes.stream().filter(route -> !isLive(route)).forEach(this::noteLeftOut);
+        List<Long> behind =
+                leftOut.values().stream().flatMap(Set::stream).sorted().toList();
         return Optional.of(new DeliveryProgress(liveNext, behind))
                 .filter(any -> behind.size() <= DeliveryProgress.BEHIND_MAX);
     }
 
-    /** Lets those that were behind at an earlier leader catch up from the front of the journal. */
-    void resume(DeliveryProgress progress, List<Fanout.Route> routes, TabletId home) {
-        Set<Long> behind = Set.copyOf(progress.behind());
-        routes.stream()
-                .filter(route -> behind.contains(route.subscription().id()))
-                .forEach(route -> lags.put(Key.of(route), new Lag(0, home)));
+    private void noteLeftOut(Fanout.Route route) {
+        Set<Long> ids = leftOut.computeIfAbsent(Key.of(route), any -> new TreeSet<>());
+        if (ids.size() <= DeliveryProgress.BEHIND_MAX) {
+            ids.add(route.subscription().id());
+        }
+    }
+
+    /**
+     * Lets those that were behind at an earlier leader catch up from the front of the journal. Returns false if one of
+     * them has ended: its queue is then unknown, so all must begin there.
+     */
+    boolean resume(DeliveryProgress progress, List<Fanout.Route> current, TabletId home) {
+        Set<Long> ids = Set.copyOf(progress.behind());
+        List<Fanout.Route> behind = current.stream()
+                .filter(route -> ids.contains(route.subscription().id()))
+                .toList();
+        if (behind.size() < ids.size()) {
+            return false;
+        }
+        for (Fanout.Route route : behind) {
+            lags.put(Key.of(route), new Lag(0, home));
+            noteLeftOut(route);
+        }
+        return true;
     }
 
     /** Fails the round if a route needs an unavailable tablet. */

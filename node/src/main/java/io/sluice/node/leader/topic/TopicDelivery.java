@@ -22,6 +22,7 @@ import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.Replay;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.raft.api.ProposeFailure;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -36,12 +37,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,9 +70,18 @@ public final class TopicDelivery {
     private final ResourceId topic;
     private final Map<Long, DeliveryAttempt> reported = new HashMap<>();
     private final LaggingSubscribers lagging = new LaggingSubscribers();
+    private final FormerVersions liveVersions;
+    private final FormerVersions catchUpVersions;
     private long rounds;
     private long turns;
-    private @Nullable Fanout fanout;
+    /**
+     * The current versions. The memory budget counts them during a round; between rounds the collector may take them,
+     * so that many topics with large filters do not fill the heap.
+     */
+    private SoftReference<Fanout> fanout = new SoftReference<>(null);
+
+    private long fanoutBytes;
+    private boolean begun;
     private long revision;
     private String name = "";
     private long next;
@@ -95,6 +105,8 @@ public final class TopicDelivery {
     public TopicDelivery(Parts parts, ResourceId topic) {
         this.parts = parts;
         this.topic = topic;
+        this.liveVersions = new FormerVersions(parts.replica(), topic);
+        this.catchUpVersions = new FormerVersions(parts.replica(), topic);
     }
 
     /** Runs one round; completes with false if there was nothing to deliver. Reads rows and evaluates filters. */
@@ -135,12 +147,19 @@ public final class TopicDelivery {
         return next;
     }
 
-    /** Does not keep the messages while it waits for memory, but reads them again. */
+    /** Keeps neither messages nor memory while it waits, but reads them again. */
     private CompletableFuture<Boolean> withMemory(
             Reservation memory, long bytes, Supplier<CompletableFuture<Boolean>> round) {
-        return memory.tryGrowTo(bytes)
-                ? round.get()
-                : memory.growTo(bytes, MEMORY_WAIT).thenComposeAsync(reserved -> step(memory), parts.executor());
+        if (memory.tryGrowTo(bytes)) {
+            return round.get();
+        }
+        memory.shrinkTo(0);
+        return memory.growTo(bytes, MEMORY_WAIT).thenComposeAsync(reserved -> step(memory), parts.executor());
+    }
+
+    /** What a round reserves for its routes. With more than half of the budget it could wait for ever. */
+    private long routeBytes(long bytes) {
+        return Math.min(bytes, parts.memory().limitBytes() / 2);
     }
 
     private CompletableFuture<Boolean> step(Reservation memory) {
@@ -149,11 +168,9 @@ public final class TopicDelivery {
                 || (work.messages().isEmpty() && work.replays().isEmpty() && lagging.isEmpty())) {
             return rest();
         }
-        Fanout compiled = fanout;
+        Fanout compiled = fanout.get();
         if (compiled == null || revision != work.revision()) {
-            compileRoutes();
-            // Read the messages again: these routes leave out versions that only removed messages need.
-            return CompletableFuture.completedFuture(true);
+            return compileRoutes(memory);
         }
         lagging.beginRound(parts.router().unavailable(), work);
         Optional<Replay> replay = replayInTurn(compiled, work);
@@ -166,10 +183,36 @@ public final class TopicDelivery {
         }
         return work.messages().isEmpty()
                 ? rest()
-                : withMemory(
+                : withVersions(
+                        compiled,
+                        liveVersions,
+                        work.messages(),
                         memory,
-                        DeliveryRound.heapBytes(compiled.routes(), work.messages()),
-                        () -> deliver(compiled, lagging::isLive, work.messages(), reached -> next = reached));
+                        (applying, round) -> deliver(applying, lagging::isLive, round, reached -> next = reached));
+    }
+
+    /** Runs a round with the versions of its first message, or only reads a page of them if they are not known yet. */
+    private CompletableFuture<Boolean> withVersions(
+            Fanout current,
+            FormerVersions former,
+            List<JournalBatch> messages,
+            Reservation memory,
+            BiFunction<Fanout, List<JournalBatch>, CompletableFuture<Boolean>> round) {
+        long first = messages.get(0).first();
+        if (!former.find(first)) {
+            return CompletableFuture.completedFuture(true);
+        }
+        long end = former.end(first);
+        List<JournalBatch> covered =
+                messages.stream().takeWhile(message -> message.first() < end).toList();
+        long routeBytes = routeBytes(fanoutBytes + former.heapBytes(first));
+        return withMemory(memory, routeBytes, () -> {
+            Fanout applying = former.addTo(current, first);
+            return withMemory(
+                    memory,
+                    routeBytes + DeliveryRound.heapBytes(applying.routes(), covered),
+                    () -> round.apply(applying, covered));
+        });
     }
 
     private CompletableFuture<Boolean> rest() {
@@ -188,12 +231,13 @@ public final class TopicDelivery {
             trim(compiled);
             return CompletableFuture.completedFuture(true);
         }
-        List<JournalBatch> round = lagging.fullQueues().roundOf(messages);
-        return withMemory(
+        return withVersions(
+                compiled,
+                catchUpVersions,
+                lagging.fullQueues().roundOf(messages),
                 memory,
-                DeliveryRound.heapBytes(compiled.routes(), round),
-                () -> deliver(
-                        compiled,
+                (applying, round) -> deliver(
+                        applying,
                         route -> lagging.catchesUp(route, from),
                         round,
                         reached -> lagging.caughtUp(from, reached, next)));
@@ -274,7 +318,9 @@ public final class TopicDelivery {
                         && one.subscription().until() == Long.MAX_VALUE)
                 .toList();
         return withMemory(
-                memory, DeliveryRound.heapBytes(route, messages), () -> replay(compiled, replay, route, messages));
+                memory,
+                routeBytes(fanoutBytes) + DeliveryRound.heapBytes(route, messages),
+                () -> replay(compiled, replay, route, messages));
     }
 
     private CompletableFuture<Boolean> replay(
@@ -312,19 +358,35 @@ public final class TopicDelivery {
                         OptionalLong.empty());
     }
 
-    private void compileRoutes() {
-        if (parts.replica().apply(new TopicQuery.Routes(topic)) instanceof TopicReply.Routes routes) {
-            Fanout compiled = parts.fanouts().create(topic, routes);
-            routes.progress().filter(any -> fanout == null).ifPresent(progress -> {
-                next = progress.next();
-                lagging.resume(progress, compiled.routes(), parts.tablet());
-            });
-            fanout = compiled;
-            lagging.fullQueues().clear();
-            revision = routes.revision();
-            name = routes.settings().name();
-            reported.clear();
+    /** The next step reads the messages again, because the position or the revision may have changed. */
+    private CompletableFuture<Boolean> compileRoutes(Reservation memory) {
+        fanout.clear();
+        if (!(parts.replica().apply(new TopicQuery.Routes(topic)) instanceof TopicReply.Routes routes)) {
+            return CompletableFuture.completedFuture(true);
         }
+        fanoutBytes = routes.subscriptions().stream()
+                .mapToLong(FormerVersions::heapBytes)
+                .sum();
+        return withMemory(memory, routeBytes(fanoutBytes), () -> {
+            compile(routes);
+            return CompletableFuture.completedFuture(true);
+        });
+    }
+
+    private void compile(TopicReply.Routes routes) {
+        Fanout compiled = parts.fanouts().create(topic, routes);
+        Optional<DeliveryProgress> progress = begun ? Optional.empty() : routes.progress();
+        if (progress.isPresent() && lagging.resume(progress.get(), compiled.routes(), parts.tablet())) {
+            next = progress.get().next();
+        }
+        begun = true;
+        fanout = new SoftReference<>(compiled);
+        liveVersions.revised();
+        catchUpVersions.revised();
+        lagging.fullQueues().clear();
+        revision = routes.revision();
+        name = routes.settings().name();
+        reported.clear();
     }
 
     /** Lists a sample of the refusals with their subscriptions. Losing one does no harm. */

@@ -19,6 +19,10 @@ import java.util.TreeMap;
 
 /** Answers the queries of topics. */
 final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
+
+    /** A page of former versions ends with the one that reaches this size. */
+    private static final int VERSIONS_BYTES_MAX = 2 << 20;
+
     @Override
     public Reply describe(TopicQuery.Describe query, ReadContext context) {
         return StoredTopic.with(
@@ -81,11 +85,6 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
 
     private static Reply routesOf(StoredTopic topic, View view) {
         List<SubscriptionVersion> versions = new ArrayList<>();
-        view.scan(
-                TopicTables.FORMER_SUBSCRIPTIONS,
-                topic.formerKey(topic.journal().first()),
-                topic.formerKey(-1L),
-                (key, row) -> versions.add(row));
         view.scan(TopicTables.SUBSCRIPTIONS, topic.key(0), topic.key(-1L), (key, row) -> versions.add(row));
         return new TopicReply.Routes(
                 topic.state().revision(),
@@ -93,6 +92,25 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 versions,
                 view.get(TopicTables.PROGRESS, new Keys.OfResource(topic.id()))
                         .filter(progress -> progress.next() > topic.journal().first()));
+    }
+
+    @Override
+    public Reply formerVersions(TopicQuery.FormerVersions query, ReadContext context) {
+        List<SubscriptionVersion> versions = new ArrayList<>();
+        long[] bytes = {0};
+        boolean[] full = {false};
+        context.view()
+                .scan(
+                        TopicTables.FORMER_SUBSCRIPTIONS,
+                        new Keys.InLine(query.topic(), query.until(), query.subscription()),
+                        new Keys.InLine(query.topic(), -1L, 0),
+                        (key, version) -> {
+                            versions.add(version);
+                            bytes[0] += TopicTables.FORMER_SUBSCRIPTIONS.rows().weight(version);
+                            full[0] = versions.size() >= query.countMax() || bytes[0] >= VERSIONS_BYTES_MAX;
+                            return !full[0];
+                        });
+        return new TopicReply.Subscriptions(versions, full[0]);
     }
 
     @Override

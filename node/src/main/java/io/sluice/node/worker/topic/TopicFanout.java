@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The compiled subscriptions of one revision of a topic. */
 final class TopicFanout implements Fanout {
@@ -74,6 +75,24 @@ final class TopicFanout implements Fanout {
     @Override
     public List<Route> routes() {
         return routes;
+    }
+
+    @Override
+    public Fanout with(Predicate<SubscriptionVersion> kept, List<SubscriptionVersion> added) {
+        TopicFanout changed = new TopicFanout(topic, added);
+        for (Route route : routes) {
+            if (kept.test(route.subscription())) {
+                changed.routes.add(new Route(
+                        changed.routes.size(),
+                        route.subscription(),
+                        route.resource(),
+                        route.deadLetterQueue(),
+                        route.suffix(),
+                        route.grouped()));
+                changed.options.add(options.get(route.index()));
+            }
+        }
+        return changed;
     }
 
     @Override
