@@ -235,7 +235,9 @@ type NodeStatus struct {
 	// Why it gives up its leaderships: its disk is far slower than the others', or lately was. Empty otherwise.
 	SlowDisk string `protobuf:"bytes,21,opt,name=slow_disk,json=slowDisk,proto3" json:"slow_disk,omitempty"`
 	// Deleted data that its files still hold. It frees that when much of a file is deleted, or when its disk is low.
-	GarbageBytes  int64 `protobuf:"varint,22,opt,name=garbage_bytes,json=garbageBytes,proto3" json:"garbage_bytes,omitempty"`
+	GarbageBytes int64 `protobuf:"varint,22,opt,name=garbage_bytes,json=garbageBytes,proto3" json:"garbage_bytes,omitempty"`
+	// Why it leads only where no other node can: a fault of its network or its disk. Empty if it is fit to lead.
+	UnfitToLead   string `protobuf:"bytes,23,opt,name=unfit_to_lead,json=unfitToLead,proto3" json:"unfit_to_lead,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -422,6 +424,13 @@ func (x *NodeStatus) GetGarbageBytes() int64 {
 		return x.GarbageBytes
 	}
 	return 0
+}
+
+func (x *NodeStatus) GetUnfitToLead() string {
+	if x != nil {
+		return x.UnfitToLead
+	}
+	return ""
 }
 
 // Requests the list of tablets.
@@ -1196,7 +1205,7 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\x05nodes\x18\x02 \x03(\v2\x19.sluice.api.v1.NodeStatusR\x05nodes\x12\x1d\n" +
 	"\n" +
 	"aws_access\x18\x03 \x01(\tR\tawsAccess\x12\x14\n" +
-	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\xf9\x05\n" +
+	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\x9d\x06\n" +
 	"\n" +
 	"NodeStatus\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12!\n" +
@@ -1224,7 +1233,8 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"warming_up\x18\x14 \x01(\bR\twarmingUp\x12\x1b\n" +
 	"\tslow_disk\x18\x15 \x01(\tR\bslowDisk\x12#\n" +
-	"\rgarbage_bytes\x18\x16 \x01(\x03R\fgarbageBytes\"\x14\n" +
+	"\rgarbage_bytes\x18\x16 \x01(\x03R\fgarbageBytes\x12\"\n" +
+	"\runfit_to_lead\x18\x17 \x01(\tR\vunfitToLead\"\x14\n" +
 	"\x12ListTabletsRequest\"L\n" +
 	"\x13ListTabletsResponse\x125\n" +
 	"\atablets\x18\x01 \x03(\v2\x1b.sluice.api.v1.TabletStatusR\atablets\"\xd5\x01\n" +

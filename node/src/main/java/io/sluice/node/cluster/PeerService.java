@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.cluster.peer.Failures;
+import io.sluice.node.cluster.peer.Probes;
 import io.sluice.node.cluster.replica.ReplicaDigest;
 import io.sluice.node.cluster.replica.ReplicaDigests;
 import io.sluice.node.cluster.replica.ReplicaVerifier;
@@ -143,7 +144,7 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
         if (request.hasMember()) {
             formation.calledBy(MembershipCodec.fromRecord(request.getMember()));
         }
-        return status.get();
+        return request.getBrief() ? Probes.brief(status.get(), request) : status.get();
     }
 
     @Override

@@ -41,8 +41,12 @@ final class StatusRequests {
         if (!forwarding.hasBeenIdle() || peer == null) {
             return forwarding.status(request, timeoutMillis);
         }
+        return overLink(raft, peer, Traffic.CONTROL, request);
+    }
+
+    static CompletableFuture<StatusResponse> overLink(Links raft, PeerId peer, Traffic traffic, StatusRequest request) {
         BytesValue bytes = BytesValue.of(UnsafeByteOperations.unsafeWrap(request.toByteArray()));
-        return raft.call(peer, Traffic.CONTROL, Method.STATUS, bytes).thenApply(StatusRequests::parse);
+        return raft.call(peer, traffic, Method.STATUS, bytes).thenApply(StatusRequests::parse);
     }
 
     /** Records the answer of the member that was meant. */
