@@ -187,9 +187,9 @@ final class MachineChaosTest {
                 FaultRun.awaitProgress(load);
                 Commands.Result status = operator.attempt("status --check");
                 assertThat(status.exitCode()).isEqualTo(4);
-                assertThat(status.output()).contains(node.id() + " gives up its leaderships");
+                assertThat(status.output()).contains(node.id() + " leads only where no other node can");
             });
-            assertThat(node.log()).content().contains("the disk takes no writes, giving up the leadership");
+            assertThat(node.log()).content().contains("this node cannot serve, giving up the leadership");
             load.runFor(THREE_BALANCING_ROUNDS);
             assertThat(leaders()).doesNotContain(node.id());
             Awaitility.await(node + " to lead again")

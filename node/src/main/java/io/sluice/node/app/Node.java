@@ -26,8 +26,11 @@ import io.sluice.node.app.warmup.WarmUp;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.ListedMembers;
 import io.sluice.node.cluster.disk.SlowDiskWatch;
+import io.sluice.node.cluster.fitness.FitnessWatch;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.Probes;
 import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.EdgeServer;
@@ -141,8 +144,7 @@ final class Node {
         if (use == Use.ALONE) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
-        SlowDiskWatch slowDisk =
-                new SlowDiskWatch(dataDir.path().resolve("raft"), config.raft().slowDiskPause(), System::nanoTime);
+        FitnessWatch fitness = newFitnessWatch(dataDir);
         ReplicationServices replication = new ReplicationServices(
                 config,
                 members,
@@ -150,7 +152,7 @@ final class Node {
                 tls.peers(),
                 dataDir.path(),
                 keys,
-                status -> slowDisk.addTo(status.setWarmingUp(warmUp.isRunning())),
+                status -> fitness.addTo(status.setWarmingUp(warmUp.isRunning())),
                 version,
                 registry,
                 clock,
@@ -158,7 +160,7 @@ final class Node {
                 shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start(use == Use.SCRATCH);
-        watchDisk(slowDisk, running);
+        watchFitness(fitness, new PeerLinks(members, tls.peers()), running);
         watchKeys(keys, running);
         addListedMembers(running);
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
@@ -193,10 +195,21 @@ final class Node {
         readiness.note(running.serving()::damageNotice);
     }
 
-    private void watchDisk(SlowDiskWatch slowDisk, ReplicationServices.Running running) {
-        slowDisk.start(members, running.serving().reachability(), running.tablets(), registry);
-        shutdown.add("slow-disk-watch", slowDisk::close);
-        readiness.note(slowDisk::notice);
+    private FitnessWatch newFitnessWatch(DataDir dataDir) {
+        SlowDiskWatch disk =
+                new SlowDiskWatch(dataDir.path().resolve("raft"), config.raft().slowDiskPause(), System::nanoTime);
+        return new FitnessWatch(members, disk, config.raft().electionTimeoutMax(), System::nanoTime);
+    }
+
+    private void watchFitness(FitnessWatch fitness, PeerLinks forProbes, ReplicationServices.Running running) {
+        Probes probes =
+                new Probes(members, forProbes, running.tablets().transport().links());
+        shutdown.add("probes", probes::close);
+        running.tablets().setAvoidedNodes(running.serving()::preferNotToLead);
+        fitness.start(running.serving().reachability(), probes, running.tablets(), registry);
+        shutdown.add("fitness-watch", fitness::close);
+        readiness.require(fitness::obstacle);
+        readiness.note(fitness::notice);
     }
 
     private void addListedMembers(ReplicationServices.Running running) {
@@ -237,7 +250,6 @@ final class Node {
     /** Comes first in a stop: while the APIs still answer, their responses lead clients to the new leaders. */
     private void handOver(ReplicationServices.Running running, EdgeServer edge) {
         edge.drain();
-        running.tablets().setAvoidedNodes(running.serving().preferNotToLead());
         var unused = running.tablets().handOver(); // tried again when Raft stops
     }
 

@@ -48,7 +48,8 @@ public interface Administration {
      * @param grpcAddress {@code host:port}, as are the other addresses
      * @param format newest format version that the node's software supports
      * @param clockDifferenceMillis how far the node's clock is ahead of cluster time; negative if behind
-     * @param slowDisk why the node gives up its leaderships; empty if its disk is not slow
+     * @param slowDisk why the node's disk counts as slow; empty if it does not
+     * @param unfitToLead why the node leads only where no other can; empty if it is fit
      */
     record NodeStatus(
             NodeId node,
@@ -68,7 +69,8 @@ public interface Administration {
             int tabletsVoting,
             Disk disk,
             boolean warmingUp,
-            String slowDisk) {}
+            String slowDisk,
+            String unfitToLead) {}
 
     /** The file system of a node's data directory, and the newest restore point that was read from it. */
     record Disk(long freeBytes, long bytes, boolean low, long garbageBytes, long lastBackupMillis) {}

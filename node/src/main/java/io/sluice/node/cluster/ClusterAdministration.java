@@ -105,6 +105,11 @@ public final class ClusterAdministration implements Administration {
         if (from.get().equals(to)) {
             return CompletableFuture.completedFuture(null);
         }
+        String unfit = Statuses.unfitToLead(statusPoll.latest().getOrDefault(to, StatusResponse.getDefaultInstance()));
+        if (!unfit.isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    new Refusal(Reason.CONFLICT, to + " is unfit to lead, because " + unfit));
+        }
         return transfers
                 .transfer(tablet, from.get(), to)
                 .thenCompose(done -> until(
@@ -230,9 +235,9 @@ public final class ClusterAdministration implements Administration {
                             known.getDiskLow(),
                             known.getGarbageBytes(),
                             known.getLastBackupMillis()),
-                    // A slow node tells earlier releases that it warms up.
-                    known.getWarmingUp() && known.getSlowDisk().isEmpty(),
-                    known.getSlowDisk()));
+                    Statuses.warmsUp(known),
+                    known.getSlowDisk(),
+                    Statuses.unfitToLead(known)));
         }
         return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
     }

@@ -45,6 +45,18 @@ public final class Statuses {
         return leaders;
     }
 
+    /** Why a node is unfit to lead; empty if it is fit. An earlier release knows only slow disks. */
+    public static String unfitToLead(StatusResponse status) {
+        return status.hasFitness() || status.getSlowDisk().isEmpty()
+                ? status.getFitness().getReason()
+                : "its disk is slow: " + status.getSlowDisk();
+    }
+
+    /** An unfit node tells earlier releases that it warms up, although it does not. */
+    public static boolean warmsUp(StatusResponse status) {
+        return status.getWarmingUp() && unfitToLead(status).isEmpty();
+    }
+
     /** Whether more than half of these voters run. */
     public static boolean hasMajority(List<PeerId> voters, Map<NodeId, StatusResponse> statuses) {
         return 2 * voters.stream().filter(voter -> isRunning(voter, statuses)).count() > voters.size();

@@ -2,6 +2,7 @@ package io.sluice.node.leader;
 
 import io.sluice.node.cluster.LeaderTransfers;
 import io.sluice.node.cluster.StatusPoll;
+import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -156,39 +158,49 @@ public final class CatalogDuties {
                 .sets()
                 .forEach(set -> caughtUp.getOrDefault(set.tablet(), new TreeSet<>())
                         .retainAll(set.isMoving() ? List.of() : set.nodes()));
-        SlowNodes.bar(statuses, unfit, caughtUp);
-        Optional<LeaderBalancer.Move> move = LeaderBalancer.next(leaders, statuses.keySet(), unfit, caughtUp);
+        Optional<LeaderBalancer.Move> move = LeaderBalancer.next(leaders, balanced(statuses, unfit), unfit, caughtUp);
         // Move only if two consecutive rounds agree, because leadership still changes by itself right after a node
         // joins or leaves. Unfit nodes are relieved at once.
         boolean due = move.isPresent()
                 && (move.equals(seenBefore) || unfit.contains(move.get().from()));
         seenBefore = move;
-        // A slow leader delays every call, so its other tablets do not wait for further rounds.
-        Set<NodeId> slow = SlowNodes.among(statuses);
-        while (due && transfer(move.orElseThrow())) {
-            leaders.put(move.orElseThrow().tablet(), move.orElseThrow().to());
-            move = LeaderBalancer.next(leaders, statuses.keySet(), unfit, caughtUp);
-            due = move.isPresent() && slow.contains(move.get().from());
+        if (due) {
+            transfer(move.orElseThrow());
         }
     }
 
-    /** Returns whether the transfer has succeeded. */
-    private boolean transfer(LeaderBalancer.Move move) {
+    private void transfer(LeaderBalancer.Move move) {
         LOG.info("transferring leadership: {}", move);
-        Optional<Throwable> failure = transfers
+        transfers
                 .transfer(move.tablet(), move.from(), move.to())
                 .handle((moved, thrown) -> Optional.ofNullable(thrown))
-                .join();
-        failure.ifPresent(thrown -> {
-            LOG.warn("leadership transfer failed: {}", thrown.toString());
-            failed.note(move);
+                .join()
+                .ifPresent(thrown -> {
+                    LOG.warn("leadership transfer failed: {}", thrown.toString());
+                    failed.note(move);
+                });
+    }
+
+    /**
+     * The nodes that give or take leaderships. One that finds itself unfit to lead gets none, and knows itself which of
+     * its own another node would serve better.
+     *
+     * @param relieved the nodes that must give up all their leaderships
+     */
+    static Set<NodeId> balanced(Map<NodeId, StatusResponse> statuses, Set<NodeId> relieved) {
+        Set<NodeId> nodes = new TreeSet<>();
+        statuses.forEach((node, status) -> {
+            if (relieved.contains(node) || Statuses.unfitToLead(status).isEmpty()) {
+                nodes.add(node);
+            }
         });
-        return failure.isEmpty();
+        return nodes;
     }
 
     /**
      * The nodes that reach all nodes which answer here, and those whose release does not report this. Others might not
-     * win an election, or not keep the leadership.
+     * win an election, or not keep the leadership. After a failed probe both ends are left out, until one of them has
+     * found itself unfit.
      */
     static Set<NodeId> connected(Map<NodeId, StatusResponse> statuses) {
         List<String> live = statuses.keySet().stream().map(NodeId::value).toList();
@@ -198,12 +210,19 @@ public final class CatalogDuties {
                 connected.add(node);
             }
         });
+        Map<NodeId, StatusResponse> fit = new TreeMap<>(statuses);
+        fit.values().removeIf(status -> !Statuses.unfitToLead(status).isEmpty());
+        fit.forEach((caller, status) -> status.getFitness().getFailedProbesList().stream()
+                .map(NodeId::new)
+                .filter(fit::containsKey)
+                .forEach(callee -> connected.removeAll(List.of(caller, callee))));
         return connected;
     }
 
     /**
      * Nodes that must not lead: drained ones, and those whose disk is nearly full, because they refuse commands that
-     * add data. Also those that warm up, unless the others are no majority, as when all have just started.
+     * add data. Also those that warm up, unless the others are no majority, as when all have just started. The same
+     * holds for a slow disk on an earlier release, which does not give up its leaderships itself.
      */
     static Set<NodeId> unfit(List<CatalogReply.Member> members, Map<NodeId, StatusResponse> statuses) {
         Set<NodeId> unfit = new TreeSet<>();
@@ -211,11 +230,11 @@ public final class CatalogDuties {
                 .filter(CatalogReply.Member::draining)
                 .map(CatalogReply.Member::node)
                 .forEach(unfit::add);
-        long warm = statuses.values().stream()
-                .filter(status -> !status.getWarmingUp())
-                .count();
+        Predicate<StatusResponse> isSlow = status -> Statuses.warmsUp(status)
+                || (!status.hasFitness() && !status.getSlowDisk().isEmpty());
+        long fast = statuses.values().stream().filter(isSlow.negate()).count();
         statuses.forEach((node, status) -> {
-            if (status.getDiskLow() || (status.getWarmingUp() && 2 * warm > statuses.size())) {
+            if (status.getDiskLow() || (isSlow.test(status) && 2 * fast > statuses.size())) {
                 unfit.add(node);
             }
         });

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -168,7 +169,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         return failures;
     }
 
-    List<NodeId> votingNodes() {
+    public List<NodeId> votingNodes() {
         RaftServer.Division division = stateMachine.division();
         return division == null
                 ? List.of()
@@ -353,18 +354,22 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
                 () -> new ReplicaRebuild(tablet, parts, stateMachine, store, installer, retention.readers()).run(from));
     }
 
-    /** Checks whether a running replica makes progress. */
-    void checkForStandstill(RaftServer.Division division) throws IOException {
+    /**
+     * Checks whether a running replica makes progress.
+     *
+     * @param stalled gets the voters before a leader that commits nothing steps down
+     */
+    void checkForStandstill(RaftServer.Division division, Consumer<List<NodeId>> stalled) throws IOException {
         standstill.check(division, stateMachine.applied().index(), installer.isInstalling());
-        progress.check(division, votingNodes());
+        progress.check(division, votingNodes(), stalled);
         voters.endInterruptedChange(division);
     }
 
-    /** Steps down if this replica leads, ready or not, and the other voters are a majority. Needs no write. */
-    public void stepDownIfDispensable(String reason) throws IOException {
+    /** Steps down if this replica leads, ready or not. Needs no write. */
+    public void stepDownAsUnfit() throws IOException {
         RaftServer.Division division = stateMachine.division();
-        if (division != null && division.getInfo().isLeader() && votingNodes().size() > 2) {
-            progress.stepDown(division, reason);
+        if (division != null && division.getInfo().isLeader()) {
+            progress.stepDownAsUnfit(division);
         }
     }
 

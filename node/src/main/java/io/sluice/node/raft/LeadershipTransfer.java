@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -62,21 +62,41 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Transfers leadership to the follower that this leader heard from most recently, excluding {@code unfit} nodes.
+     * Transfers leadership to an eligible follower that has answered lately: the one with the longest log, and of those
+     * the one that was heard last.
      *
-     * @param avoidedNodes taken only if no other follower has answered lately
+     * @param unfitNodes taken only if there is no other
+     * @param avoidedNodes taken only before those
      */
     static CompletableFuture<Void> toNearest(
-            HostedTablet led, RaftServer server, LogSubmit submit, Set<NodeId> unfit, Set<NodeId> avoidedNodes) {
-        ToLongFunction<Follower> distance =
-                follower -> follower.silentMillis() + (avoidedNodes.contains(follower.node()) ? CONFIRM_MILLIS : 0);
+            HostedTablet led,
+            RaftServer server,
+            LogSubmit submit,
+            Predicate<NodeId> eligible,
+            Set<NodeId> unfitNodes,
+            Set<NodeId> avoidedNodes) {
+        Comparator<Follower> bestFirst = Comparator.<Follower, Boolean>comparing(
+                        follower -> unfitNodes.contains(follower.node()))
+                .thenComparing(follower -> avoidedNodes.contains(follower.node()))
+                .thenComparing(Follower::match, Comparator.reverseOrder())
+                .thenComparingLong(Follower::silentMillis);
         return of(led, server, submit)
-                .flatMap(transfer -> transfer.followers().stream()
-                        .filter(follower -> !unfit.contains(follower.node())
-                                && transfer.voter(follower.node()).isPresent())
-                        .min(Comparator.comparingLong(distance))
-                        .map(nearest -> transfer.passTo(nearest.node())))
+                .flatMap(transfer -> transfer.nearest(eligible, bestFirst).map(transfer::passTo))
                 .orElseGet(() -> CompletableFuture.failedFuture(notLed(led)));
+    }
+
+    /** Leaves out the followers that have been silent for much longer than another, because they may be down. */
+    private Optional<NodeId> nearest(Predicate<NodeId> eligible, Comparator<Follower> bestFirst) {
+        List<Follower> candidates = followers().stream()
+                .filter(follower ->
+                        eligible.test(follower.node()) && voter(follower.node()).isPresent())
+                .toList();
+        long silentMillisMin =
+                candidates.stream().mapToLong(Follower::silentMillis).min().orElse(0);
+        return candidates.stream()
+                .filter(follower -> follower.silentMillis() < silentMillisMin + CONFIRM_MILLIS)
+                .min(bestFirst)
+                .map(Follower::node);
     }
 
     private static Optional<LeadershipTransfer> of(HostedTablet led, RaftServer server, LogSubmit submit) {

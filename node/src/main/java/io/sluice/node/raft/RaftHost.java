@@ -12,6 +12,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.ContextThreads;
+import io.sluice.node.raft.api.LeaderFitness;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftParts;
@@ -47,6 +48,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -97,7 +100,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReplicaWatchdog watchdog;
     private final ReplicaLifecycle lifecycle;
     private final PlacedVoters placedVoters;
-    private volatile Set<NodeId> avoidedNodes = Set.of();
+    private volatile Supplier<Set<NodeId>> avoidedNodes = Set::of;
+    private volatile LeaderFitness fitness = new LeaderFitness() {};
 
     private RaftHost(
             RaftConfig config,
@@ -139,7 +143,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 this::newDuty,
                 space,
                 config.limits().standstillMax(),
-                this::giveAway,
+                led -> giveAway(led, node -> !space.lowPeers().contains(node)),
+                (tablet, voters) -> fitness.stalled(tablet, voters),
                 parts.fatal());
     }
 
@@ -212,9 +217,21 @@ public final class RaftHost implements Tablets, AutoCloseable {
         space.heard(nodes);
     }
 
-    /** Records which nodes should take over a leadership from this one only if no other can. */
-    public void setAvoidedNodes(Set<NodeId> nodes) {
-        avoidedNodes = Set.copyOf(nodes);
+    /** Sets who tells which nodes should take over a leadership from this one only if no other can. */
+    public void setAvoidedNodes(Supplier<Set<NodeId>> nodes) {
+        avoidedNodes = nodes;
+    }
+
+    /** Sets who tells which nodes are unfit to lead. Until then, none is. */
+    public void follow(LeaderFitness judge) {
+        fitness = judge;
+        transport.candidacies().standOnlyIf(group -> judge.mayStand(GroupIds.numberOf(group)));
+    }
+
+    /** Begins to transfer a leadership to one of these nodes. Does not block; a failure is logged. */
+    public void transferToOneOf(TabletId tablet, Set<NodeId> nodes) {
+        Executor mayBlock = transport.links().threads().blocking();
+        hosted(tablet).ifPresent(led -> mayBlock.execute(() -> giveAway(led, nodes::contains)));
     }
 
     /** The nodes whose disks are nearly full, if they are so many that commands which add data are refused. */
@@ -397,7 +414,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     public Optional<String> handOver() {
         CompletableFuture<?>[] offers = hosted.values().stream()
                 .filter(HostedTablet::leads)
-                .map(this::offer)
+                .map(led -> offer(led, node -> !space.lowPeers().contains(node)))
                 .toArray(CompletableFuture<?>[]::new);
         try {
             CompletableFuture.allOf(offers).get(config.limits().closeMax().toMillis(), TimeUnit.MILLISECONDS);
@@ -422,16 +439,16 @@ public final class RaftHost implements Tablets, AutoCloseable {
         }
     }
 
-    private void giveAway(HostedTablet led) {
-        CompletableFuture<Void> unused = offer(led).whenComplete((done, thrown) -> {
+    private void giveAway(HostedTablet led, Predicate<NodeId> eligible) {
+        CompletableFuture<Void> unused = offer(led, eligible).whenComplete((done, thrown) -> {
             if (thrown != null) {
                 LOG.warn("no other node took over leadership tablet={} reason={}", led.tablet(), Failures.text(thrown));
             }
         });
     }
 
-    private CompletableFuture<Void> offer(HostedTablet led) {
-        return LeadershipTransfer.toNearest(led, server, submit, space.lowPeers(), avoidedNodes);
+    private CompletableFuture<Void> offer(HostedTablet led, Predicate<NodeId> eligible) {
+        return LeadershipTransfer.toNearest(led, server, submit, eligible, fitness.unfitNodes(), avoidedNodes.get());
     }
 
     private Optional<TabletStateMachine> stateMachineOf(RaftGroupId group) {

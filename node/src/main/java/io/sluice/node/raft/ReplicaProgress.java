@@ -7,6 +7,7 @@ import io.sluice.node.raft.log.LeaderStall;
 import io.sluice.node.raft.propose.LogSubmit;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -26,7 +27,7 @@ final class ReplicaProgress {
     }
 
     /** Called once a second for a running replica. */
-    void check(RaftServer.Division division, List<NodeId> voters) throws IOException {
+    void check(RaftServer.Division division, List<NodeId> voters, Consumer<List<NodeId>> stalled) throws IOException {
         RaftLog log = division.getRaftLog();
         long appended = log.getNextIndex() - 1;
         boolean leads = division.getInfo().isLeader();
@@ -36,12 +37,13 @@ final class ReplicaProgress {
                     "nothing commits, giving up the leadership tablet={} followers={}",
                     tablet,
                     Follower.of(division.getInfo()));
+            stalled.accept(voters);
             submit.stepDown(division);
         }
     }
 
-    void stepDown(RaftServer.Division division, String reason) throws IOException {
-        LOG.warn("{}, giving up the leadership tablet={}", reason, tablet);
+    void stepDownAsUnfit(RaftServer.Division division) throws IOException {
+        LOG.warn("this node cannot serve, giving up the leadership tablet={}", tablet);
         submit.stepDown(division);
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.ContextThreads;
 import io.sluice.node.raft.log.LogEviction;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +42,7 @@ final class ReplicaWatchdog {
     private final FreeSpace space;
     private final Duration standstillMax;
     private final Consumer<HostedTablet> giveAway;
+    private final BiConsumer<TabletId, List<NodeId>> stalled;
     private final Consumer<Throwable> fatal;
     private final ScheduledExecutorService clock =
             Executors.newScheduledThreadPool(2, new ContextThreads("raft-watch"));
@@ -52,6 +55,7 @@ final class ReplicaWatchdog {
             FreeSpace space,
             Duration standstillMax,
             Consumer<HostedTablet> giveAway,
+            BiConsumer<TabletId, List<NodeId>> stalled,
             Consumer<Throwable> fatal) {
         this.server = server;
         this.tablets = tablets;
@@ -60,6 +64,7 @@ final class ReplicaWatchdog {
         this.space = space;
         this.standstillMax = standstillMax;
         this.giveAway = giveAway;
+        this.stalled = stalled;
         this.fatal = fatal;
     }
 
@@ -133,7 +138,7 @@ final class ReplicaWatchdog {
         }
         hosted.installer().installIfUnclaimed(division, nowNanos);
         if (state == LifeCycle.State.RUNNING) {
-            hosted.checkForStandstill(division);
+            hosted.checkForStandstill(division, voters -> stalled.accept(hosted.tablet(), voters));
         }
         if (state == LifeCycle.State.RUNNING || elections.isWaiting(division)) {
             LogEviction.run(division, hosted.stateMachine().applied().index());

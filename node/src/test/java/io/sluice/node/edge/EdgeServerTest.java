@@ -262,6 +262,7 @@ final class EdgeServerTest {
                             2,
                             new Administration.Disk(0, 0, false, 0, 0),
                             false,
+                            "",
                             ""))));
         }
 

@@ -32,6 +32,20 @@ final class ConnectedNodesTest {
     }
 
     @Test
+    void aFailedProbeCountsAgainstBothEndsUntilOneIsUnfit() {
+        StatusResponse.Builder caller = reaches("n1", "n2").toBuilder();
+        caller.getFitnessBuilder().addFailedProbes("n2");
+        StatusResponse.Builder callee = reaches("n1", "n2").toBuilder();
+        assertThat(CatalogDuties.connected(Map.of(N1, caller.build(), N2, callee.build())))
+                .isEmpty();
+
+        callee.getFitnessBuilder().addFailedProbes("n1").setReason("probes to n1 fail");
+
+        assertThat(CatalogDuties.connected(Map.of(N1, caller.build(), N2, callee.build())))
+                .contains(N1);
+    }
+
+    @Test
     void aNodeOfAReleaseThatDoesNotSayIsConnected() {
         assertThat(CatalogDuties.connected(Map.of(N1, reaches("n1", "n2"), N2, StatusResponse.getDefaultInstance())))
                 .containsExactly(N1, N2);

@@ -94,32 +94,34 @@ final class LeaderBalancerTest {
     }
 
     @Test
-    void aSlowNodeGivesItsLeadsAndGetsNone() {
-        assertThat(nextWithSlowN1(leaders(N2, N1), ALL, Set.of())).contains(new Move(new TabletId(1), N1, N3));
-        assertThat(nextWithSlowN1(leaders(N2, N2, N3, N3), ALL, Set.of())).isEmpty();
+    void anUnfitNodeGetsNoLeadAndKeepsItsOwnUnlessItIsDrained() {
+        StatusResponse.Builder unfit = StatusResponse.newBuilder().setWarmingUp(true);
+        unfit.getFitnessBuilder().setReason("it could not commit as a leader");
+
+        assertThat(nextWithN1(unfit.build(), leaders(N2, N2, N3, N3), List.of()))
+                .isEmpty();
+        assertThat(nextWithN1(unfit.build(), leaders(N1, N1, N1), List.of())).isEmpty();
+        assertThat(nextWithN1(unfit.build(), leaders(N1, N1), List.of(new CatalogReply.Member(N1, true))))
+                .isPresent();
     }
 
     @Test
-    void aSlowNodeKeepsATabletThatHasNoMajorityWithoutItUnlessItIsDrained() {
-        assertThat(nextWithSlowN1(leaders(N1, N1), Set.of(N1, N2), Set.of())).isEmpty();
-        assertThat(nextWithSlowN1(leaders(N1, N1), Set.of(N1, N2), Set.of(N1))).isPresent();
+    void aSlowNodeOfAnEarlierReleaseIsRelieved() {
+        StatusResponse slow =
+                StatusResponse.newBuilder().setSlowDisk("a sync took 400 ms").build();
+
+        assertThat(nextWithN1(slow, leaders(N2, N1), List.of())).contains(new Move(new TabletId(1), N1, N3));
+        assertThat(nextWithN1(slow, leaders(N2, N2, N3, N3), List.of())).isEmpty();
     }
 
-    private static Optional<Move> nextWithSlowN1(
-            SortedMap<TabletId, NodeId> leaders, Set<NodeId> live, Set<NodeId> drained) {
-        StatusResponse.Builder slow = StatusResponse.newBuilder().setSlowDisk("a sync took 400 ms");
-        Map<TabletId, Set<NodeId>> candidates = new HashMap<>();
-        leaders.forEach((tablet, leader) -> {
-            candidates.put(tablet, new TreeSet<>(live));
-            slow.addReplicasBuilder()
-                    .setTablet(tablet.value())
-                    .addAllVoters(leader.equals(N1) ? List.of("n1", "n2", "n3") : List.of());
-        });
-        Map<NodeId, StatusResponse> statuses = new HashMap<>();
-        live.forEach(node -> statuses.put(node, node.equals(N1) ? slow.build() : StatusResponse.getDefaultInstance()));
-        Set<NodeId> unfit = new TreeSet<>(drained);
-        SlowNodes.bar(statuses, unfit, candidates);
-        return LeaderBalancer.next(leaders, live, unfit, candidates);
+    private static Optional<Move> nextWithN1(
+            StatusResponse first, SortedMap<TabletId, NodeId> leaders, List<CatalogReply.Member> members) {
+        StatusResponse fit = StatusResponse.getDefaultInstance();
+        Map<NodeId, StatusResponse> statuses = Map.of(N1, first, N2, fit, N3, fit);
+        Map<TabletId, Set<NodeId>> caughtUp = new HashMap<>();
+        leaders.keySet().forEach(tablet -> caughtUp.put(tablet, ALL));
+        Set<NodeId> relieved = CatalogDuties.unfit(members, statuses);
+        return LeaderBalancer.next(leaders, CatalogDuties.balanced(statuses, relieved), relieved, caughtUp);
     }
 
     @Test

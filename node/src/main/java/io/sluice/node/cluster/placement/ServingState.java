@@ -104,7 +104,7 @@ public record ServingState(
                         .orElse(true));
     }
 
-    /** The nodes that should take over a leadership last: those that are drained, warm up or have a slow disk. */
+    /** The nodes that should take over a leadership last: those that are drained or warm up. */
     public Set<NodeId> preferNotToLead() {
         Set<NodeId> nodes = new TreeSet<>();
         catalog.cluster().stream()
@@ -112,7 +112,7 @@ public record ServingState(
                 .filter(CatalogReply.Member::draining)
                 .forEach(member -> nodes.add(member.node()));
         reachability.statuses().forEach((node, status) -> {
-            if (status.getWarmingUp() || !status.getSlowDisk().isEmpty()) {
+            if (status.getWarmingUp()) {
                 nodes.add(node);
             }
         });

@@ -94,6 +94,7 @@ public final class AdminEndpoint implements BindableService {
                         .setDraining(node.draining())
                         .setWarmingUp(node.warmingUp())
                         .setSlowDisk(node.slowDisk())
+                        .setUnfitToLead(node.unfitToLead())
                         .setTabletsLed(node.tabletsLed())
                         .setTabletsHeld(node.tabletsHeld())
                         .setUptimeMillis(node.uptimeMillis())
