@@ -55,7 +55,9 @@ export function health({ data, error }, evenIfGood) {
   const problems = [
     ...down.map((node) => `${node.nodeId} is down`),
     ...nodes.filter((node) => node.diskLow).map((node) => `the disk of ${node.nodeId} is nearly full`),
-    ...nodes.filter((node) => node.slowDisk).map((node) => `the disk of ${node.nodeId} is slow`),
+    ...nodes
+      .filter((node) => node.unfitToLead)
+      .map((node) => (node.slowDisk ? `the disk of ${node.nodeId} is slow` : `${node.nodeId} is unfit to lead`)),
     ...tablets.filter((tablet) => !tablet.leaderNodeId).map((tablet) => `tablet ${tablet.tabletId} has no leader`),
   ];
   const up = `${nodes.length - down.length} of ${some(nodes.length, 'node')} up`;
@@ -71,9 +73,9 @@ export function Cluster({ cluster }) {
     loaded(cluster, ({ nodes, tablets, placement, keys }) => [
       placement.warnings.map((warning) => notice('warn', warning)),
       nodes
-        .filter((node) => node.slowDisk)
-        .map(({ nodeId, slowDisk }) =>
-          notice('warn', `${nodeId} gives up its leaderships, because its disk is slow: ${slowDisk}.`),
+        .filter((node) => node.unfitToLead)
+        .map(({ nodeId, unfitToLead }) =>
+          notice('warn', `${nodeId} leads only where no other node can, because ${unfitToLead}.`),
         ),
       nodes
         .filter(isLowOnSpace)
@@ -163,8 +165,8 @@ const nodeTable = (nodes, zones) =>
         ? badge('bad', 'down')
         : node.draining
           ? badge('warn', 'drained')
-          : node.slowDisk
-            ? badge('warn', 'slow disk')
+          : node.unfitToLead
+            ? badge('warn', node.slowDisk ? 'slow disk' : 'unfit to lead')
             : node.warmingUp
               ? badge('warn', 'warming up')
               : badge('good', node.memberState.toLowerCase()),

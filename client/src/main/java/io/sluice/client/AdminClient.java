@@ -167,7 +167,11 @@ public final class AdminClient {
                 node.getWarmingUp(),
                 node.getSlowDisk(),
                 node.getGarbageBytes(),
-                new ClusterInfo.Disk(node.getDiskFreeBytes(), node.getDiskBytes(), node.getDiskLow()));
+                new ClusterInfo.Disk(node.getDiskFreeBytes(), node.getDiskBytes(), node.getDiskLow()),
+                // An earlier release knows only slow disks.
+                node.getUnfitToLead().isEmpty() && !node.getSlowDisk().isEmpty()
+                        ? "its disk is slow: " + node.getSlowDisk()
+                        : node.getUnfitToLead());
     }
 
     private static TabletInfo tablet(TabletStatus tablet) {

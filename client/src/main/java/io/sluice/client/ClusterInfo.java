@@ -56,6 +56,8 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
      *     empty otherwise
      * @param garbageBytes deleted data that the node's files still hold
      * @param disk the space on the file system with its data directory
+     * @param unfitToLead why the node leads only where no other can: a fault of its network or its disk; empty if it is
+     *     fit to lead
      */
     public record Node(
             String nodeId,
@@ -73,7 +75,46 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
             boolean warmingUp,
             String slowDisk,
             long garbageBytes,
-            Disk disk) {
+            Disk disk,
+            String unfitToLead) {
+        /** Creates a node that is fit to lead, unless its disk is slow. */
+        public Node(
+                String nodeId,
+                String grpcAddress,
+                String httpAddress,
+                String peerAddress,
+                boolean reachable,
+                boolean draining,
+                int tabletsLed,
+                int tabletsHeld,
+                Duration uptime,
+                String version,
+                int format,
+                Duration clockDifference,
+                boolean warmingUp,
+                String slowDisk,
+                long garbageBytes,
+                Disk disk) {
+            this(
+                    nodeId,
+                    grpcAddress,
+                    httpAddress,
+                    peerAddress,
+                    reachable,
+                    draining,
+                    tabletsLed,
+                    tabletsHeld,
+                    uptime,
+                    version,
+                    format,
+                    clockDifference,
+                    warmingUp,
+                    slowDisk,
+                    garbageBytes,
+                    disk,
+                    slowDisk.isEmpty() ? "" : "its disk is slow: " + slowDisk);
+        }
+
         /** Creates a node whose disk space is unknown. */
         public Node(
                 String nodeId,

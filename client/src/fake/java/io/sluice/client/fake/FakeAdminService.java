@@ -36,6 +36,7 @@ final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
                     .setDiskBytes(FakeCluster.DISK_BYTES)
                     .setDiskFreeBytes(cluster.diskFreeBytes())
                     .setSlowDisk(cluster.hasSlowDisk(node) ? "a sync took 400 ms" : "")
+                    .setUnfitToLead(cluster.hasBadNetwork(node) ? "probes to n1 fail" : "")
                     .setClockDifferenceMillis(node.id().equals("n2") ? 3_600_000 : 2));
         }
         out.onNext(response.build());

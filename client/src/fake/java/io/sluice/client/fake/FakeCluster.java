@@ -47,6 +47,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile @Nullable FakeNode leader;
     private volatile @Nullable FakeNode withoutReplicas;
     private volatile @Nullable FakeNode withSlowDisk;
+    private volatile @Nullable FakeNode withBadNetwork;
     private volatile long diskFreeBytes = DISK_BYTES;
     private volatile int maxCreditOpen;
     private volatile int batchEntriesMax;
@@ -152,6 +153,10 @@ public final class FakeCluster implements AutoCloseable {
         withSlowDisk = node;
     }
 
+    public void breakNetwork(FakeNode node) {
+        withBadNetwork = node;
+    }
+
     /** Sets the free space of every node, out of 100 GiB. */
     public void diskFreeBytes(long bytes) {
         diskFreeBytes = bytes;
@@ -159,6 +164,10 @@ public final class FakeCluster implements AutoCloseable {
 
     long diskFreeBytes() {
         return diskFreeBytes;
+    }
+
+    boolean hasBadNetwork(FakeNode node) {
+        return node == withBadNetwork;
     }
 
     boolean hasSlowDisk(FakeNode node) {

@@ -37,7 +37,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Exits with 4 unless every node is reachable, has all its replicas and has no slow disk, and"
+            description = "Exits with 4 unless every node is reachable, has all its replicas and is fit to lead, and"
                     + " every tablet has a leader.")
     private boolean check;
 
@@ -58,12 +58,12 @@ public final class StatusCommand implements Callable<Integer> {
                     () -> object(nodes, tablets, placement, keys, tier),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
-                            + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + slowDisks(nodes)
+                            + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + unfitNodes(nodes)
                             + freeSpace(nodes) + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets)
                             + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
-            boolean healthy = readiness.ready() && slowDisks(nodes).isEmpty();
+            boolean healthy = readiness.ready() && unfitNodes(nodes).isEmpty();
             return check && !healthy ? ExitCode.CONDITION : ExitCode.OK;
         });
     }
@@ -85,11 +85,11 @@ public final class StatusCommand implements Callable<Integer> {
                         + " and log explain what to do";
     }
 
-    private static String slowDisks(ClusterInfo cluster) {
+    private static String unfitNodes(ClusterInfo cluster) {
         return cluster.nodes().stream()
-                .filter(node -> !node.slowDisk().isEmpty())
-                .map(node -> "\n\n" + node.nodeId() + " gives up its leaderships, because its disk is slow: "
-                        + node.slowDisk())
+                .filter(node -> !node.unfitToLead().isEmpty())
+                .map(node ->
+                        "\n\n" + node.nodeId() + " leads only where no other node can, because " + node.unfitToLead())
                 .collect(Collectors.joining());
     }
 
@@ -157,6 +157,9 @@ public final class StatusCommand implements Callable<Integer> {
         }
         if (!node.slowDisk().isEmpty()) {
             return "slow";
+        }
+        if (!node.unfitToLead().isEmpty()) {
+            return "unfit";
         }
         return node.warmingUp() ? "warming" : "up";
     }
@@ -237,6 +240,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("format", node.format());
         object.put("clock_difference_ms", node.clockDifference().toMillis());
         object.put("slow_disk", node.slowDisk());
+        object.put("unfit_to_lead", node.unfitToLead());
         object.put("garbage_bytes", node.garbageBytes());
         object.put("disk_free_bytes", node.disk().freeBytes());
         object.put("disk_bytes", node.disk().totalBytes());

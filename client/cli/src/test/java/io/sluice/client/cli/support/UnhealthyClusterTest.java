@@ -66,13 +66,30 @@ final class UnhealthyClusterTest {
         assertThat(status.code()).isEqualTo(ExitCode.CONDITION);
         assertThat(status.out())
                 .containsPattern("n2 +slow")
-                .contains("n2 gives up its leaderships, because its disk is slow: a sync took 400 ms");
+                .contains("n2 leads only where no other node can, because its disk is slow: a sync took 400 ms");
         assertThat(terminal.run("status", "-o", "json")
                         .json()
                         .at("/nodes/1/slow_disk")
                         .asText())
                 .isEqualTo("a sync took 400 ms");
         assertThat(terminal.run("await-ready", "--timeout", "5").code()).isZero();
+    }
+
+    @Test
+    void aNodeThatIsUnfitToLeadFailsTheCheck() throws IOException {
+        terminal.cluster().breakNetwork(terminal.cluster().node(2));
+
+        Ended status = terminal.run("status", "--check");
+
+        assertThat(status.code()).isEqualTo(ExitCode.CONDITION);
+        assertThat(status.out())
+                .containsPattern("n2 +unfit")
+                .contains("n2 leads only where no other node can, because probes to n1 fail");
+        assertThat(terminal.run("status", "-o", "json")
+                        .json()
+                        .at("/nodes/1/unfit_to_lead")
+                        .asText())
+                .isEqualTo("probes to n1 fail");
     }
 
     @Test
