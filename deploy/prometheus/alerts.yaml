@@ -90,6 +90,14 @@ groups:
           summary: "the disk of {{ $labels.node }} is far slower than the others, so the node leads no tablets"
           runbook: deploy/runbooks/SluiceDiskSlow.md
 
+      - alert: SluiceNodeUnfit
+        expr: sluice_node_unfit{job="sluice"} == 1 unless sluice_disk_slow{job="sluice"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} cannot commit or has broken connections, so it leads only where no other can"
+          runbook: deploy/runbooks/SluiceNodeUnfit.md
+
       - alert: SluiceSlowLog
         expr: >-
           rate(ratis_log_worker_flushTime_seconds_sum{job="sluice"}[5m])
