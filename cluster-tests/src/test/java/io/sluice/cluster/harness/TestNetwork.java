@@ -121,6 +121,16 @@ public final class TestNetwork implements AutoCloseable {
         addRule(to, "ip saddr " + address(from) + " drop");
     }
 
+    /** Drops the packets above 1,400 bytes from one node to another, as a wrong MTU does. */
+    public void loseLargePackets(NodeProcess from, NodeProcess to) {
+        addRule(of(to), "ip saddr " + address(of(from)) + " meta length > 1400 drop");
+    }
+
+    /** Drops what arrives at a node's peer port. The connections that the node opens itself work. */
+    public void closePeerPort(NodeProcess node) {
+        addRule(of(node), "tcp dport " + node.peerPort() + " drop");
+    }
+
     /** Drops packets at random on every link, in each direction. */
     public void lose(int percent) {
         hosts.forEach(host -> addRule(host, "iifname eth0 numgen random mod 100 < " + percent + " drop"));
