@@ -69,6 +69,7 @@ public final class Formation {
                         + ", but this node is configured as " + members.self());
             }
             members.incarnate(known.incarnation());
+            members.retainFounders(known.founders());
             if (known.phase() != Phase.WAITING) {
                 MembersFile.read(directory).ifPresent(members::adopt);
             }
@@ -102,6 +103,18 @@ public final class Formation {
         identity.ifPresent(known -> become(known.with(Phase.JOINED)));
     }
 
+    /** Takes the founding members from the catalog, if an earlier release has not stored them here. Blocks. */
+    public synchronized void noteFounders(List<NodeId> founders) {
+        if (members.membership().epoch() == 0) {
+            identity.filter(known -> known.founders().isEmpty())
+                    .map(known -> known.foundedBy(founders))
+                    .ifPresent(known -> {
+                        members.retainFounders(known.founders());
+                        become(known);
+                    });
+        }
+    }
+
     /** Handles the founder's request to join its new cluster; idempotent. */
     synchronized void formedBy(String clusterId, List<NodeId> nodes) {
         if (identity.isPresent()) {
@@ -115,7 +128,7 @@ public final class Formation {
             throw new IllegalStateException("the node that creates the cluster has the members " + nodes
                     + ", this node has " + members.all() + ": configure the same cluster.members on every node");
         }
-        become(Identity.founding(clusterId, members.self(), Phase.FORMED));
+        become(Identity.founding(clusterId, members.self(), Phase.FORMED).foundedBy(nodes));
         notifyAll();
     }
 
@@ -264,7 +277,9 @@ public final class Formation {
     /** Founds a cluster in a new data directory without listening for another first. */
     public static void foundAlone(Path directory, NodeId node) {
         if (Identity.read(directory).isEmpty()) {
-            Identity.founding(UUID.randomUUID().toString(), node, Phase.FORMED).write(directory);
+            Identity.founding(UUID.randomUUID().toString(), node, Phase.FORMED)
+                    .foundedBy(List.of(node))
+                    .write(directory);
         }
     }
 
@@ -285,7 +300,7 @@ public final class Formation {
             }
         }
         synchronized (this) {
-            become(founding.with(Phase.FORMED));
+            become(founding.with(Phase.FORMED).foundedBy(members.all()));
         }
         return "";
     }

@@ -1,5 +1,6 @@
 package io.sluice.node.cluster;
 
+import com.google.common.base.Splitter;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.storage.file.SmallFile;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -21,9 +23,15 @@ import java.util.Properties;
  * @param phase progress of the founding
  * @param incarnation identifies this directory among all that the node has had; empty for a founding member
  * @param format newest format of the release that founded the cluster; tablets get it without being finalized
+ * @param founders the members until the first change, whatever the configuration lists by then; empty while they are
+ *     not known, as in a directory of an earlier release, and on a node that was added
  */
-record Identity(String clusterId, String nodeId, Phase phase, String incarnation, int format) {
+record Identity(String clusterId, String nodeId, Phase phase, String incarnation, int format, List<String> founders) {
     private static final String FILE = "identity.properties";
+
+    Identity(String clusterId, String nodeId, Phase phase, String incarnation, int format) {
+        this(clusterId, nodeId, phase, incarnation, format, List.of());
+    }
 
     /** Progress of the cluster's founding on this node. */
     enum Phase {
@@ -63,12 +71,13 @@ record Identity(String clusterId, String nodeId, Phase phase, String incarnation
                 properties.getProperty("node"),
                 Phase.valueOf(phase),
                 properties.getProperty("incarnation", ""),
-                Integer.parseInt(format)));
+                Integer.parseInt(format),
+                Splitter.on(',').omitEmptyStrings().splitToList(properties.getProperty("founders", ""))));
     }
 
     void write(Path directory) {
         String text = "cluster=" + clusterId + "\nnode=" + nodeId + "\nphase=" + phase + "\nincarnation=" + incarnation
-                + "\nformat=" + format + "\n";
+                + "\nformat=" + format + "\nfounders=" + String.join(",", founders) + "\n";
         Path file = directory.resolve(FILE);
         try {
             Files.createDirectories(directory);
@@ -79,7 +88,17 @@ record Identity(String clusterId, String nodeId, Phase phase, String incarnation
     }
 
     Identity with(Phase next) {
-        return new Identity(clusterId, nodeId, next, incarnation, format);
+        return new Identity(clusterId, nodeId, next, incarnation, format, founders);
+    }
+
+    Identity foundedBy(List<NodeId> nodes) {
+        return new Identity(
+                clusterId,
+                nodeId,
+                phase,
+                incarnation,
+                format,
+                nodes.stream().map(NodeId::value).toList());
     }
 
     static Identity founding(String clusterId, NodeId node, Phase phase) {

@@ -2,8 +2,6 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.CatalogCache;
-import io.sluice.node.command.CatalogReply;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.Tablets;
@@ -34,15 +32,14 @@ public record ListedMembers(
     /** Blocks. Contacts no node while all listed ones are members. */
     public void round() {
         List<NodeAddress> wanted = listed.get();
-        List<NodeId> known = wanted.isEmpty() ? List.of() : votersInCatalog();
-        // After a restart the nodes that are yet to be added would count towards the majority.
-        members.retainFounders(known);
-        List<NodeAddress> missing = !known.isEmpty() && tablets.leads(TabletId.CATALOG)
-                ? wanted.stream()
-                        .filter(address ->
-                                members.membership().find(address.node()).isEmpty())
-                        .toList()
-                : List.of();
+        List<NodeAddress> missing =
+                !wanted.isEmpty() && catalog.cluster().isPresent() && tablets.leads(TabletId.CATALOG)
+                        ? wanted.stream()
+                                .filter(address -> members.membership()
+                                        .find(address.node())
+                                        .isEmpty())
+                                .toList()
+                        : List.of();
         members.setApplicants(missing);
         for (NodeAddress address : missing) {
             if (statusPoll.askAt(address).filter(status -> !status.getFormed()).isPresent()) {
@@ -50,12 +47,5 @@ public record ListedMembers(
                 administration.change(now -> now.add(address), System.nanoTime() + CHANGE_NANOS);
             }
         }
-    }
-
-    private List<NodeId> votersInCatalog() {
-        return catalog.cluster().stream()
-                .flatMap(cluster -> cluster.members().stream())
-                .map(CatalogReply.Member::node)
-                .toList();
     }
 }

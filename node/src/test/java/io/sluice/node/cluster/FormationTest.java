@@ -29,10 +29,12 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FormationTest {
     @TempDir
@@ -101,6 +103,59 @@ final class FormationTest {
         } finally {
             starting.shutdownNow();
             running.shutdownNow();
+        }
+    }
+
+    @Test
+    void aFounderCountsNoNodeThatWasListedLater() {
+        Formation.foundAlone(directory, new NodeId("n1"));
+
+        assertThat(membersAfterStart(listing("n1", "n2", "n3"))).containsExactly("n1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eachFoundingMemberCountsNoNodeThatWasListedLater(boolean founds) throws Exception {
+        Members founding = founds ? listing("n1") : listing("n2", "n1");
+        try (PeerLinks links = new PeerLinks(founding, Optional.empty())) {
+            Formation formation = formation(founding, links, directory);
+            if (!founds) {
+                formation.formedBy("c1", founding.all());
+            }
+            formation.await();
+            formation.noteJoined();
+        }
+
+        assertThat(membersAfterStart(founds ? listing("n1", "n2", "n3") : listing("n2", "n1", "n3")))
+                .isEqualTo(founds ? List.of("n1") : List.of("n1", "n2"));
+    }
+
+    @Test
+    void aDirectoryOfAnEarlierReleaseKeepsTheFoundersThatTheCatalogNames() throws IOException {
+        Files.writeString(directory.resolve("identity.properties"), "cluster=c1\nnode=n1\nphase=JOINED\n");
+        Members upgraded = listing("n1", "n2", "n3");
+        List<NodeId> founders = upgraded.all().subList(0, 2);
+        try (PeerLinks links = new PeerLinks(upgraded, Optional.empty())) {
+            formation(upgraded, links, directory).noteFounders(founders);
+        }
+
+        assertThat(upgraded.all()).isEqualTo(founders);
+        assertThat(membersAfterStart(listing("n1", "n2", "n3"))).containsExactly("n1", "n2");
+    }
+
+    /** The first is the node itself. */
+    private static Members listing(String... nodes) {
+        return new Members(
+                new NodeId(nodes[0]),
+                Stream.of(nodes)
+                        .map(node -> new NodeAddress(new NodeId(node), "127.0.0.1", 1, 1, 1, 1))
+                        .toList());
+    }
+
+    private List<String> membersAfterStart(Members configured) {
+        try (PeerLinks links = new PeerLinks(configured, Optional.empty())) {
+            var unused = formation(configured, links, directory);
+            return configured.all().stream().map(NodeId::value).toList();
         }
     }
 

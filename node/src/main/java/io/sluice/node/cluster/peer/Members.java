@@ -136,10 +136,12 @@ public final class Members {
     }
 
     /** Until the first change: forgets the configured nodes that did not found the cluster, and so have no vote. */
-    public synchronized void retainFounders(List<NodeId> founders) {
-        if (membership.epoch() == 0 && founders.contains(self)) {
-            membership =
-                    Membership.of(0, membership.members().stream().filter(member -> founders.contains(member.node())));
+    public synchronized void retainFounders(List<String> founders) {
+        if (membership.epoch() == 0 && founders.contains(self.value())) {
+            membership = Membership.of(
+                    0,
+                    membership.members().stream()
+                            .filter(member -> founders.contains(member.node().value())));
         }
     }
 

@@ -62,7 +62,11 @@ public final class ReplicaKeeper {
 
     /** Runs one round; blocks. For one thread only. */
     public void round() {
-        local.cluster().ifPresent(this::follow);
+        local.cluster().ifPresent(known -> {
+            follow(known);
+            formation.noteFounders(
+                    known.members().stream().map(CatalogReply.Member::node).toList());
+        });
     }
 
     /** Takes a step only if the catalog's leader agrees with this node's own catalog. */
