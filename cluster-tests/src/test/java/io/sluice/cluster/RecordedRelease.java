@@ -11,8 +11,10 @@ import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Release;
 import io.sluice.cluster.harness.StoredFanout;
 import io.sluice.cluster.harness.StoredThings;
+import io.sluice.cluster.harness.TestHandler;
 import io.sluice.cluster.harness.Zips;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,7 @@ import java.util.SortedMap;
 /**
  * The files that a release wrote, and what it answered. Part of the data is in RocksDB, part only in the logs of nodes
  * that were killed. Before placement a recording is one node's data directory. Since then it holds those of four
- * nodes, with their tier, key file and backup.
+ * nodes, with their tier, key file and backup. The backup of format 4 is a file of its own.
  */
 record RecordedRelease(Release release) {
     static final String IN_THE_LOG = "only in the log";
@@ -35,11 +37,17 @@ record RecordedRelease(Release release) {
     /** Encrypted data does not compress, and the recording is committed. */
     private static final int ENCRYPTED_RECORD_BYTES = 4_000;
 
+    /** A backup must be complete within this time, and its test waits for the rest of it. */
+    private static final Duration BACKUP_MAX = Duration.ofSeconds(8);
+
+    /** The same for killing the nodes. */
+    private static final Duration KILL_MAX = Duration.ofSeconds(3);
+
     Path directory() {
         return Path.of("target", "clusters", name()).toAbsolutePath();
     }
 
-    Path backups() {
+    private Path backups() {
         return directory().resolve("backups");
     }
 
@@ -69,7 +77,34 @@ record RecordedRelease(Release release) {
         Zips.unpack(
                 file(".zip"),
                 release.hasPlacement() ? directory() : cluster.node(1).dataDirectory());
+        configureRemote(cluster);
         return cluster;
+    }
+
+    /** Returns one running node of this build, which was restored from the recorded backup. */
+    Cluster restore() throws IOException {
+        try (Cluster stopped = unpack()) {
+            if (!release.hasPlacement()) {
+                Zips.unpack(file("-backup.zip"), backups());
+            }
+            ClusterPlan plan = release.hasPlacement() ? configure(ClusterPlan.ofOne()) : ClusterPlan.ofOne();
+            Cluster restored = Cluster.prepare(plan, directory().resolve("restored"), "r");
+            configureRemote(restored);
+            return new Operator(stopped).restore(backups().toString(), restored);
+        }
+    }
+
+    private void configureRemote(Cluster cluster) throws IOException {
+        if (release.hasLimitsAndLinks()) {
+            StoredLinks.configure(cluster, cluster.httpAddress(cluster.node(1)));
+        }
+    }
+
+    /** Call this first: where the recorded account has reached its quota, all senders are refused until then. */
+    void liftQuota(Cluster cluster, SluiceClient client) {
+        if (release.hasLimitsAndLinks()) {
+            new StoredLimits(cluster, client).liftQuota();
+        }
     }
 
     /** What a cluster answers now, in the form of {@link #answers}. */
@@ -84,11 +119,36 @@ record RecordedRelease(Release release) {
         if (release.hasDeliveries()) {
             answers.putAll(new StoredDeliveries(cluster, client, directory()).described());
         }
+        if (release.hasLimitsAndLinks()) {
+            answers.putAll(new StoredLimits(cluster, client).described());
+            answers.putAll(new StoredLinks(cluster, client).described());
+            answers.putAll(new StoredJobs(cluster, client).described());
+        }
         return Facts.of(answers);
     }
 
-    /** Resumes all deliveries and handlers. Each does what was left, and repeats nothing. */
+    /** Resumes all work. Each part does what was left, and repeats nothing. */
     void assertResumed(Cluster cluster, SluiceClient client) throws IOException {
+        if (!release.hasLimitsAndLinks()) {
+            assertDeliveriesResumed(cluster, client);
+            return;
+        }
+        StoredLimits limits = new StoredLimits(cluster, client);
+        StoredLinks links = new StoredLinks(cluster, client);
+        StoredJobs jobs = new StoredJobs(cluster, client);
+        // These go on side by side, which saves time.
+        limits.resume();
+        links.resume();
+        try (TestHandler handler = jobs.resume()) {
+            assertDeliveriesResumed(cluster, client);
+            jobs.assertFinished(handler);
+        }
+        limits.assertFinished();
+        links.assertFinished();
+        new StoredBacklog(cluster, client).assertFinished();
+    }
+
+    private void assertDeliveriesResumed(Cluster cluster, SluiceClient client) throws IOException {
         if (release.hasDeliveries()) {
             new StoredDeliveries(cluster, client, directory()).assertResumed();
         }
@@ -102,7 +162,7 @@ record RecordedRelease(Release release) {
     }
 
     /** Gives nodes the recorded key file, tier and buckets. */
-    ClusterPlan configure(ClusterPlan nodes) {
+    private ClusterPlan configure(ClusterPlan nodes) {
         ClusterPlan plan = StoredPlacement.configure(nodes, directory());
         return release.hasDeliveries() ? StoredDeliveries.configure(plan, directory()) : plan;
     }
@@ -122,27 +182,50 @@ record RecordedRelease(Release release) {
                 .with("FAKETIME_DONT_FAKE_MONOTONIC", "1")
                 .with("FAKETIME_FORCE_MONOTONIC_FIX", "0");
         try (Cluster cluster = Cluster.prepare(plan, directory(), "n");
+                TestHandler relay = StoredLinks.startLossyRelay(cluster);
                 SluiceClient client = cluster.client()) {
-            Operator operator = new Operator(cluster);
-            StoredThings things = new StoredThings(cluster);
-            StoredFanout fanout = new StoredFanout(cluster, client);
             StoredPlacement.writeKeys(directory());
-            operator.awaitSettled();
-            things.store(Instant.now().plus(CLOCK_AHEAD));
-            fanout.store();
-            new StoredPlacement(cluster, client).store();
-            new StoredDeliveries(cluster, client, directory()).store();
-            unfinishedWork(cluster, client).store();
-            operator.run("backup create " + backups());
-            cluster.nodes().forEach(NodeProcess::stop);
-            operator.awaitSettled();
-            things.send(IN_THE_LOG);
-            fanout.write(IN_THE_LOG, ENCRYPTED_RECORD_BYTES);
-            Files.write(file("-answers.txt"), ask(cluster, client, things));
-            Files.write(file("-ids.txt"), things.ids());
+            StoredLinks.configure(cluster, URI.create(relay.url()).resolve("/").toString());
+            store(cluster, client);
         }
         // Configurations and text logs name the folders of the machine that recorded.
         Zips.pack(
                 directory(), path -> !path.getFileName().toString().matches("LOG.*|n\\d\\.(log|yaml.*)"), file(".zip"));
+    }
+
+    private void store(Cluster cluster, SluiceClient client) throws IOException {
+        Operator operator = new Operator(cluster);
+        StoredThings things = new StoredThings(cluster);
+        StoredFanout fanout = new StoredFanout(cluster, client);
+        StoredBacklog backlog = new StoredBacklog(cluster, client);
+        StoredLimits limits = new StoredLimits(cluster, client);
+        operator.awaitSettled();
+        Instant backlogSent = backlog.store();
+        new StoredJobs(cluster, client).store();
+        new StoredLinks(cluster, client).store();
+        fanout.store();
+        new StoredPlacement(cluster, client).store();
+        new StoredDeliveries(cluster, client, directory()).store();
+        unfinishedWork(cluster, client).store();
+        limits.store();
+        things.store(Instant.now().plus(CLOCK_AHEAD)); // last, because its leases and its deduplication end soon
+
+        limits.reachQuota();
+        backlog.expireAfter(BACKUP_MAX, backlogSent);
+        operator.run("backup create " + backups());
+        backlog.keep();
+        backlog.assertWhole();
+        limits.liftQuota();
+
+        cluster.nodes().forEach(NodeProcess::stop);
+        operator.awaitSettled();
+        things.send(IN_THE_LOG);
+        fanout.write(IN_THE_LOG, ENCRYPTED_RECORD_BYTES);
+        Files.write(file("-answers.txt"), ask(cluster, client, things));
+        Files.write(file("-ids.txt"), things.ids());
+        limits.reachQuota();
+        backlog.expireAfter(KILL_MAX, backlogSent);
+        backlog.assertWhole();
+        cluster.nodes().forEach(NodeProcess::kill);
     }
 }

@@ -4,27 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
-import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Directories;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Release;
 import io.sluice.cluster.harness.StoredFanout;
 import io.sluice.cluster.harness.StoredThings;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The data that a release wrote opens whole. For a new {@link Release}, {@code -Dgolden.rewrite=true} records it; that
  * needs libfaketime.
  */
+@Timeout(600) // recording takes minutes
 final class ReleasedDataTest {
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FORMAT_10")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"FORMAT_10", "VERSION_0_3"})
     @Tag("verify")
     void everythingThatAReleaseStoredIsThere(Release release) throws Exception {
         RecordedRelease recorded = new RecordedRelease(release);
@@ -32,6 +33,7 @@ final class ReleasedDataTest {
                 SluiceClient client = cluster.client()) {
             cluster.nodes().forEach(NodeProcess::start);
             cluster.awaitLed();
+            recorded.liftQuota(cluster, client);
             StoredThings things = new StoredThings(cluster, recorded.ids());
 
             assertThat(recorded.ask(cluster, client, things)).containsAll(recorded.answers());
@@ -54,31 +56,46 @@ final class ReleasedDataTest {
         Directories.delete(recorded.directory());
     }
 
-    /** The release after it has the same format, and is opened by every build. */
-    @Test
+    /** Each needs four nodes, and every build opens the same kinds of data in the newest recording. */
+    @ParameterizedTest
+    @EnumSource(names = {"FORMAT_10", "VERSION_0_3"})
     @Tag("release")
-    void theFirstReleaseOfFormat10OpensAndIsRestored() throws Exception {
-        everythingThatAReleaseStoredIsThere(Release.FORMAT_10);
-        itsBackupIsRestoredWithItsKeysAndItsTier(Release.FORMAT_10);
-    }
-
-    static Stream<Release> withBackups() {
-        return Stream.of(Release.values()).filter(release -> release.hasPlacement() && release != Release.FORMAT_10);
+    void aReleaseOfFormat10OpensAndIsRestored(Release release) throws Exception {
+        everythingThatAReleaseStoredIsThere(release);
+        itsBackupIsRestoredWithItsKeysAndItsTier(release);
     }
 
     @ParameterizedTest
-    @MethodSource("withBackups")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"FORMAT_1", "FORMAT_4", "FORMAT_10", "VERSION_0_3"})
     @Tag("ci")
     void itsBackupIsRestoredWithItsKeysAndItsTier(Release release) throws Exception {
         RecordedRelease recorded = new RecordedRelease(release);
-        ClusterPlan plan = recorded.configure(ClusterPlan.ofOne());
-        try (Cluster stopped = recorded.unpack();
-                Cluster restored =
-                        new Operator(stopped).restore(recorded.backups().toString(), plan);
+        try (Cluster restored = recorded.restore();
                 SluiceClient client = restored.client()) {
+            recorded.liftQuota(restored, client);
             new StoredPlacement(restored, client).assertReadable();
             new StoredFanout(restored, client).assertPassedOn("before the split", "after the split");
             recorded.assertResumed(restored, client);
+        }
+        Directories.delete(recorded.directory());
+    }
+
+    /** The command line of that release made it, from a node of that release on the recorded data. */
+    @Test
+    @Tag("release")
+    void aBackupOfFormat4IsRestored() throws Exception {
+        RecordedRelease recorded = new RecordedRelease(Release.FORMAT_4);
+        try (Cluster restored = recorded.restore();
+                SluiceClient client = restored.client()) {
+            StoredThings things = new StoredThings(restored, recorded.ids());
+            assertThat(recorded.ask(restored, client, things)).containsAll(recorded.answers());
+
+            StoredFanout fanout = new StoredFanout(restored, client);
+            fanout.write("after the restore");
+            fanout.assertPassedOn(
+                    "before the split", "after the split", RecordedRelease.IN_THE_LOG, "after the restore");
         }
         Directories.delete(recorded.directory());
     }

@@ -68,9 +68,13 @@ record StoredDeliveries(Cluster cluster, SluiceClient client, Path directory) {
         assertThat(files().lines()).hasSize(RECORDS_DONE);
     }
 
-    /** Nothing tells when the node that runs a delivery has heard of its pause, which takes about a second. */
     static void pause(SluiceClient client, String delivery) {
         client.firehose().setPaused(delivery, true);
+        awaitPauses();
+    }
+
+    /** Nothing tells when the node that runs a pipe has heard of its pause, which takes about a second. */
+    static void awaitPauses() {
         new StopSignal().within(Duration.ofSeconds(5));
     }
 

@@ -54,7 +54,10 @@ record StoredUnfinishedWork(Cluster cluster, SluiceClient client, Path buckets) 
         pauseHandlersAfterAFailure();
     }
 
-    /** One object of the plan is written. A file stands where the other one needs its folder. */
+    /**
+     * One object of the plan is written. A file stands where the other one needs its folder. Only the rules of
+     * format 14 understand the query.
+     */
     private void leavePlanOpen() throws IOException {
         Files.createDirectories(prefix());
         Files.createFile(obstacle());
@@ -62,7 +65,8 @@ record StoredUnfinishedWork(Cluster cluster, SluiceClient client, Path buckets) 
         putPartitioned(0, PARTITIONS.size());
         new Operator(cluster)
                 .run("firehose create %s --stream %s --bucket lake --interval 0".formatted(DELIVERY, DELIVERY)
-                        + " --partition-by {part:.part} --prefix " + DELIVERY + "/!{partitionKeyFromQuery:part}/");
+                        + " --partition-by {part:.part|ascii_downcase} --prefix " + DELIVERY
+                        + "/!{partitionKeyFromQuery:part}/");
         awaitTrue(() -> !client.firehose().describe(DELIVERY).getLastError().isEmpty());
         StoredDeliveries.pause(client, DELIVERY);
         putPartitioned(PARTITIONS.size(), PARTITIONED_RECORDS);

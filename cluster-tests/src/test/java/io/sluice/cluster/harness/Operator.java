@@ -108,7 +108,12 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
 
     /** Restores a backup into a new cluster, whose nodes are named r1, r2 and so on. */
     public Cluster restore(String locationAndOptions, ClusterPlan plan) throws IOException {
-        Cluster restored = Cluster.prepare(plan, cluster.directory().resolve("restored"), "r");
+        return restore(
+                locationAndOptions, Cluster.prepare(plan, cluster.directory().resolve("restored"), "r"));
+    }
+
+    /** The same into nodes that are prepared and have never run. Returns them. */
+    public Cluster restore(String locationAndOptions, Cluster restored) {
         try {
             run("backup restore " + locationAndOptions + " " + restored.node(1).dataDirectory());
             new Operator(restored).awaitSettled();

@@ -12,7 +12,8 @@ public enum Release {
     FORMAT_4(4, "e34965bc24846bb0a41778e5ae4b746f9c86b84e"),
     FORMAT_8(8, "36da8ca1da01f8be9fc872663114a1e8856d880a"),
     FORMAT_10(10, "6b06fdfe593f9d62a7acc3d10672d618f98db059"),
-    VERSION_0_3(10, "b73bab511329691491da1a2275d34ca17885cccd");
+    VERSION_0_3(10, "b73bab511329691491da1a2275d34ca17885cccd"),
+    VERSION_0_4(15, "dafe78f4d07b0e56396383d015b4b980fc2d512e");
 
     private static final Duration BUILD_MAX = Duration.ofMinutes(10);
     private static final int NO_SUCH_COMMIT = 3;
@@ -47,6 +48,11 @@ public enum Release {
     /** Whether its recorded data has work that was stopped halfway. */
     public boolean hasRecordedUnfinishedWork() {
         return compareTo(VERSION_0_3) >= 0;
+    }
+
+    /** Whether it has bounded entries, limits and quotas, links, and filters for the handlers of queues. */
+    public boolean hasLimitsAndLinks() {
+        return format >= VERSION_0_4.format;
     }
 
     /** Whether it has topics and streams. */
