@@ -441,7 +441,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     private void giveAway(HostedTablet led, Predicate<NodeId> eligible) {
         CompletableFuture<Void> unused = offer(led, eligible).whenComplete((done, thrown) -> {
-            if (thrown != null) {
+            // A node that nobody can call does not learn that its transfer has succeeded.
+            if (thrown != null && led.leads()) {
                 LOG.warn("no other node took over leadership tablet={} reason={}", led.tablet(), Failures.text(thrown));
             }
         });
