@@ -1,7 +1,6 @@
 package io.sluice.node.raft.ratis;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +30,10 @@ public final class Candidacies {
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Set<RaftGroupId> suspended = ConcurrentHashMap.newKeySet();
-    private final Map<CompletableFuture<RequestVoteReplyProto>, RaftGroupId> unanswered = new ConcurrentHashMap<>();
+    private final Set<Call> unanswered = ConcurrentHashMap.newKeySet();
     private volatile Predicate<RaftGroupId> mayStand = group -> true;
+
+    private record Call(RaftGroupId group, CompletableFuture<RequestVoteReplyProto> reply) {}
 
     /**
      * Lets a replica begin an election only while a test holds, which must not block. It still votes, and still stands
@@ -49,10 +50,10 @@ public final class Candidacies {
         if (suspended.contains(group) || (request.getPreVote() && !mayStand.test(group))) {
             return CompletableFuture.failedFuture(withdrawn());
         }
-        CompletableFuture<RequestVoteReplyProto> reply = send.get();
-        unanswered.put(reply, group);
-        var unused = reply.whenComplete((answer, thrown) -> unanswered.remove(reply));
-        return reply;
+        Call call = new Call(group, send.get());
+        unanswered.add(call);
+        var unused = call.reply.whenComplete((answer, thrown) -> unanswered.remove(call));
+        return call.reply;
     }
 
     /**
@@ -77,11 +78,9 @@ public final class Candidacies {
     }
 
     private void failRequestsOf(RaftGroupId group) {
-        unanswered.forEach((reply, asker) -> {
-            if (asker.equals(group)) {
-                reply.completeExceptionally(withdrawn());
-            }
-        });
+        unanswered.stream()
+                .filter(call -> call.group.equals(group))
+                .forEach(call -> call.reply.completeExceptionally(withdrawn()));
     }
 
     private static IOException withdrawn() {
