@@ -77,6 +77,17 @@
       <artifactId>ratis-common</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The randomized test reads the requests between nodes. -->
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-proto</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-thirdparty-misc</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Stubs of health and reflection. -->
     <dependency>
       <groupId>io.grpc</groupId>

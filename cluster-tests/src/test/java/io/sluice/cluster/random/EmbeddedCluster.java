@@ -1,5 +1,7 @@
 package io.sluice.cluster.random;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.util.concurrent.MoreExecutors;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
@@ -31,8 +33,14 @@ import java.util.function.Consumer;
 final class EmbeddedCluster implements AutoCloseable {
     private static final String REMOVED = "was removed from its cluster";
 
+    /** Ratis's line for each entry. The arguments are the replica's thread, the index and the entry. */
+    private static final String APPLYING = "{}: applying nextIndex={}, nextLog={}";
+
     private final Cluster cluster;
     private final RelayNetwork network;
+    private final RaftInvariants invariants = new RaftInvariants();
+    private final RequestHolds holds = new RequestHolds();
+    private final ThreadPauses pauses = new ThreadPauses();
     private final Map<NodeProcess, ExecutorService> supervisors = new HashMap<>();
     private final Map<NodeProcess, SimulatedMachine> machines = new HashMap<>();
     private final Set<NodeProcess> removed = ConcurrentHashMap.newKeySet();
@@ -44,7 +52,7 @@ final class EmbeddedCluster implements AutoCloseable {
 
     EmbeddedCluster(ClusterPlan plan, Path directory) throws IOException {
         cluster = Cluster.prepare(plan, directory, "n");
-        network = new RelayNetwork(cluster.nodes());
+        network = new RelayNetwork(cluster.nodes(), () -> new RaftFrames(invariants, holds));
         for (NodeProcess node : cluster.nodes()) {
             supervisors.put(node, Executors.newSingleThreadExecutor());
             machines.put(node, new SimulatedMachine());
@@ -62,6 +70,24 @@ final class EmbeddedCluster implements AutoCloseable {
 
     RelayNetwork network() {
         return network;
+    }
+
+    RaftInvariants invariants() {
+        return invariants;
+    }
+
+    RequestHolds holds() {
+        return holds;
+    }
+
+    ThreadPauses pauses() {
+        return pauses;
+    }
+
+    /** Fails if a node has ended by itself, or if a replica has broken a rule of Raft. */
+    void assertSafe() {
+        assertThat(invariants.violations()).as("broken rules of Raft").isEmpty();
+        assertThat(deaths).as("nodes that ended by themselves").isEmpty();
     }
 
     SimulatedMachine machine(NodeProcess node) {
@@ -82,11 +108,6 @@ final class EmbeddedCluster implements AutoCloseable {
 
     List<String> events() {
         return events;
-    }
-
-    /** Why nodes ended by themselves, other than by their removal. */
-    List<String> deaths() {
-        return deaths;
     }
 
     /** Cuts a node off at once, and stops it. Does not block. */
@@ -117,6 +138,8 @@ final class EmbeddedCluster implements AutoCloseable {
     @Override
     public void close() {
         machines.values().forEach(SimulatedMachine::heal);
+        pauses.end();
+        holds.close();
         nodes().forEach(node -> crash(node, () -> {}));
         supervisors
                 .values()
@@ -142,7 +165,17 @@ final class EmbeddedCluster implements AutoCloseable {
                         port -> network.resolve(node, port),
                         line -> logged(node, line),
                         () -> network.setCrashed(node, true),
+                        (format, arguments) -> beforeLine(node, format, arguments),
                         machine(node));
+    }
+
+    private void beforeLine(NodeProcess node, String format, List<Object> arguments) {
+        if (format.equals(APPLYING)) {
+            String group = arguments.get(0).toString().replaceFirst(".*@(group-\\w+).*", "$1");
+            invariants.applying(node.id(), group, (Long) arguments.get(1), (String) arguments.get(2));
+        }
+        machine(node).beforeLine(format);
+        pauses.beforeLine(format);
     }
 
     private void logged(NodeProcess node, String line) {

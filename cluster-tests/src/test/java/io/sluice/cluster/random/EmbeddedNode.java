@@ -17,11 +17,14 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
@@ -52,7 +55,7 @@ public final class EmbeddedNode extends Process {
      * Starts the node.
      *
      * @param log gets each line on the thread that logs it
-     * @param beforeLine gets the format of each line there, even if its level is off
+     * @param beforeLine gets the format and the arguments of each line there, even if its level is off
      * @param output takes the place of standard output
      */
     public EmbeddedNode(
@@ -61,7 +64,7 @@ public final class EmbeddedNode extends Process {
             IntUnaryOperator relays,
             Consumer<String> log,
             Runnable disconnect,
-            Consumer<String> beforeLine,
+            BiConsumer<String, List<Object>> beforeLine,
             OutputStream output,
             Clock clock)
             throws ReflectiveOperationException {
@@ -158,7 +161,7 @@ public final class EmbeddedNode extends Process {
         Stream.of(shared.getHandlers()).forEach(shared::removeHandler);
     }
 
-    private static void listen(Consumer<String> log, Consumer<String> beforeLine) {
+    private static void listen(Consumer<String> log, BiConsumer<String, List<Object>> beforeLine) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.addTurboFilter(new TurboFilter() {
             @Override
@@ -167,11 +170,15 @@ public final class EmbeddedNode extends Process {
                     ch.qos.logback.classic.Logger logger,
                     Level level,
                     @Nullable String format,
-                    Object[] arguments,
+                    Object @Nullable [] arguments,
                     Throwable thrown) {
-                if (format != null) {
-                    beforeLine.accept(format);
+                if (format == null) {
+                    // Ratis asks before it names the entry that it applies.
+                    return level.equals(Level.TRACE) && logger.getName().endsWith(".StateMachineUpdater")
+                            ? FilterReply.ACCEPT
+                            : FilterReply.NEUTRAL;
                 }
+                beforeLine.accept(format, arguments == null ? List.of() : Arrays.asList(arguments));
                 return FilterReply.NEUTRAL;
             }
         });

@@ -61,9 +61,7 @@ final class MajorityCheck {
                 .atMost(Cluster.HEALTHY_WITHIN)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(150))
-                .failFast(() -> assertThat(nodes.deaths())
-                        .as("nodes that ended by themselves")
-                        .isEmpty())
+                .failFast(nodes::assertSafe)
                 .untilAsserted(this::assertServes);
         nodes.note("everything serves");
     }

@@ -6,9 +6,11 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
@@ -34,6 +36,7 @@ final class NodeLoader extends URLClassLoader {
             IntUnaryOperator relays,
             Consumer<String> log,
             Runnable disconnect,
+            BiConsumer<String, List<Object>> beforeLine,
             SimulatedMachine machine) {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(this);
@@ -46,7 +49,7 @@ final class NodeLoader extends URLClassLoader {
                             relays,
                             log,
                             disconnect,
-                            (Consumer<String>) machine::beforeLine,
+                            beforeLine,
                             machine.output(),
                             machine.clock());
         } catch (ReflectiveOperationException e) {

@@ -35,6 +35,11 @@ final class RandomClusterTest {
     private static final int ROUNDS_PER_CLUSTER = 20;
     private static final int EVENTS_PER_ROUND = 10;
     private static final int PAUSE_MILLIS_MAX = 500;
+    private static final Duration RACE = Duration.ofMillis(2_200);
+    private static final Duration CALM_AFTER_RACE = Duration.ofMillis(600);
+
+    /** Most races need a leader and two candidates, which a bare majority may not have. */
+    private static final int RACES_AMONG_ALL = 3;
 
     private final Moments moments = new Moments();
 
@@ -106,11 +111,19 @@ final class RandomClusterTest {
                     });
                 }
                 expireABacklog(nodes, view, check, firstSeed);
-                assertThat(nodes.deaths()).as("nodes that ended by themselves").isEmpty();
+                nodes.assertSafe();
+                assertThat(nodes.invariants().unchecked())
+                        .as("steps that the invariants never saw; have frames or lines changed?")
+                        .isEmpty();
+                assertThat(nodes.pauses().unseen())
+                        .as("the lines at which threads pause; does a node still log them?")
+                        .isEmpty();
                 assertThat(nodes.machine(nodes.nodes().get(0)).syncsSeen())
                         .as("the lines at which a slow disk holds up a thread; does a node still log them?")
                         .containsOnly(SimulatedMachine.LOG_SYNC, SimulatedMachine.PROBE_SYNC);
-                System.out.println(rounds + " rounds from seed " + firstSeed + " passed on " + size + " nodes");
+                System.out.printf(
+                        "%d rounds from seed %d passed on %d nodes; held %d frames, %s%n",
+                        rounds, firstSeed, size, nodes.holds().released(), nodes.invariants());
             } catch (Exception | AssertionError e) {
                 view.refresh();
                 String report = "%s\n%s%s\nRepeat it with -Drandom.start=%d; the logs are in %s"
@@ -132,10 +145,15 @@ final class RandomClusterTest {
                 nodes.note("round with seed " + seed);
                 // Neighbouring seeds would begin with nearly the same numbers.
                 Random random = new Random(new SplittableRandom(seed).nextLong());
-                if (random.nextBoolean()) {
+                boolean heals = random.nextBoolean();
+                if (heals) {
                     nodes.note("heal all");
                     nodes.healAll();
                 }
+                new SplittableRandom(seed)
+                        .split()
+                        .longs(heals ? RACES_AMONG_ALL : 1)
+                        .forEach(race -> raceElections(nodes, race));
                 view.refresh();
                 if (aimsAtMissedMoments) {
                     new RandomFaults(nodes, moments, new Random(seed)).aimAtMissedMoments();
@@ -154,6 +172,18 @@ final class RandomClusterTest {
             new Operator(nodes.cluster()).awaitSettled();
             operations.assertBackupIsWhole();
         }
+    }
+
+    /** Holds requests and pauses threads for about two elections. */
+    private static void raceElections(EmbeddedCluster nodes, long seed) {
+        nodes.note("hold requests and pause threads");
+        nodes.holds().begin(seed);
+        nodes.pauses().begin(seed);
+        new StopSignal().within(RACE);
+        nodes.holds().end();
+        nodes.pauses().end();
+        new StopSignal().within(CALM_AFTER_RACE);
+        nodes.assertSafe();
     }
 
     /** Comes after the loads, whose checkers would take expired messages and leases for lost ones. */

@@ -1,14 +1,16 @@
 package io.sluice.cluster.random;
 
 import io.sluice.cluster.harness.NodeProcess;
+import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,7 +21,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,10 +31,10 @@ import java.util.stream.Stream;
  * its name can point to a former address for a while, as a cached DNS record does. Thread-safe.
  */
 final class RelayNetwork implements AutoCloseable {
-    /** Tells a Raft connection from those of gRPC. */
-    private static final byte[] LINK_START = "SLK1".getBytes(StandardCharsets.US_ASCII);
+    private static final int BUFFER_BYTES = 16 << 10;
 
     private final List<NodeProcess> nodes;
+    private final Supplier<RaftFrames> newFrames;
     private final List<Integer> occupants = new ArrayList<>();
     private List<Integer> namedOccupants;
     private final Map<Route, ServerSocket> listeners = new HashMap<>();
@@ -44,7 +47,8 @@ final class RelayNetwork implements AutoCloseable {
 
     private record Direction(NodeProcess from, NodeProcess to) {}
 
-    RelayNetwork(List<NodeProcess> nodes) {
+    RelayNetwork(List<NodeProcess> nodes, Supplier<RaftFrames> newFrames) {
+        this.newFrames = newFrames;
         this.nodes = nodes;
         IntStream.range(0, nodes.size()).forEach(occupants::add);
         namedOccupants = List.copyOf(occupants);
@@ -191,6 +195,9 @@ final class RelayNetwork implements AutoCloseable {
         private final NodeProcess callee;
         private final Socket incoming;
         private final Socket outgoing = new Socket();
+        private final RaftFrames frames = newFrames.get();
+        private final Object requestsLock = new Object();
+        private final Object repliesLock = new Object();
         private volatile boolean losesResponses;
         private volatile boolean raft;
 
@@ -204,26 +211,50 @@ final class RelayNetwork implements AutoCloseable {
         void open() throws IOException {
             outgoing.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), callee.peerPort()));
             connections.add(this);
-            daemon(() -> copy(incoming, outgoing, new Direction(caller, callee), () -> false));
-            daemon(() -> copy(outgoing, incoming, new Direction(callee, caller), () -> losesResponses));
+            daemon(() -> copy(incoming, outgoing, true));
+            daemon(() -> copy(outgoing, incoming, false));
         }
 
-        private void copy(Socket from, Socket to, Direction direction, BooleanSupplier lost) {
-            byte[] buffer = new byte[16 << 10];
+        private void copy(Socket from, Socket to, boolean requests) {
+            Consumer<byte[]> output = bytes -> write(to, bytes, requests);
             try {
                 to.setTcpNoDelay(true);
-                for (int read = 0; read >= 0; read = from.getInputStream().read(buffer)) {
-                    raft |= read >= LINK_START.length
-                            && Arrays.equals(buffer, 0, LINK_START.length, LINK_START, 0, LINK_START.length);
-                    awaitOpen(direction, this);
-                    if (!lost.getAsBoolean()) {
-                        to.getOutputStream().write(buffer, 0, read);
-                    }
+                var input = new DataInputStream(new BufferedInputStream(from.getInputStream(), BUFFER_BYTES));
+                byte[] start = input.readNBytes(RaftFrames.MAGIC.length);
+                raft = Arrays.equals(start, RaftFrames.MAGIC);
+                output.accept(start);
+                if (!raft) {
+                    copyBytes(input, output);
+                } else if (requests) {
+                    frames.carryRequests(input, output);
+                } else {
+                    frames.carryReplies(input, output);
                 }
-            } catch (IOException | InterruptedException broken) {
+            } catch (IOException broken) {
                 // Closing both sockets tells the other side.
             }
             close();
+        }
+
+        private static void copyBytes(InputStream input, Consumer<byte[]> output) throws IOException {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int read = input.read(buffer); read >= 0; read = input.read(buffer)) {
+                output.accept(Arrays.copyOf(buffer, read));
+            }
+        }
+
+        /** For any thread. Blocks while the direction is stalled. */
+        private void write(Socket to, byte[] bytes, boolean requests) {
+            try {
+                awaitOpen(requests ? new Direction(caller, callee) : new Direction(callee, caller), this);
+                if (requests || !losesResponses) {
+                    synchronized (requests ? requestsLock : repliesLock) {
+                        to.getOutputStream().write(bytes);
+                    }
+                }
+            } catch (IOException | InterruptedException broken) {
+                close();
+            }
         }
 
         void close() {
