@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -22,6 +23,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 final class ElectionsTest {
@@ -33,15 +36,7 @@ final class ElectionsTest {
     @Test
     void aVoterThatMissedAMoveElectsTheNewVoter() throws IOException {
         try (TestCluster cluster = new TestCluster(folder)) {
-            List<NodeId> founders = List.copyOf(cluster.peers.keySet());
-            cluster.peers.put(RECEIVER, "127.0.0.1:" + Ports.free());
-            for (NodeId node : cluster.peers.keySet()) {
-                cluster.start(node, LIMITS);
-                cluster.host(node)
-                        .create(TABLET, node.equals(RECEIVER) ? List.of() : founders)
-                        .join();
-            }
-            cluster.proposeAnywhere();
+            List<NodeId> founders = startWithReceiver(cluster);
             NodeId leader = cluster.leader();
             List<NodeId> others =
                     founders.stream().filter(node -> !node.equals(leader)).toList();
@@ -60,6 +55,38 @@ final class ElectionsTest {
 
             cluster.start(RECEIVER, LIMITS);
             cluster.start(away, LIMITS);
+
+            assertThat(cluster.proposeAnywhere()).isGreaterThan(acknowledged);
+            assertThat(cluster.fatal).isEmpty();
+        }
+    }
+
+    /** It fails before the leader sends the joint configuration, or the final one. Three of four must then vote. */
+    @ParameterizedTest
+    @ValueSource(strings = {"old=peers", "old=null"})
+    void aNodeThatFailedWhileItWasAddedVotesWhenItReturns(String configuration) throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, TestCluster::withLongTimeouts)) {
+            List<NodeId> founders = startWithReceiver(cluster);
+            NodeId leader = cluster.leader();
+            CompletableFuture<Void> added;
+            try (ThreadTrap change = ThreadTrap.at(
+                    ThreadTrap.NEW_VOTERS,
+                    text -> text.startsWith("[" + leader) && text.contains("n4") && text.contains(configuration))) {
+                added = cluster.host(leader)
+                        .changeVoters(TABLET, peers(founders), peers(List.copyOf(cluster.peers.keySet())));
+                change.awaitThread();
+                cluster.stop(RECEIVER);
+            }
+            added.join();
+            long acknowledged = cluster.proposeAnywhere();
+            cluster.followers().forEach(cluster::stop);
+            cluster.stop(leader);
+
+            for (NodeId node : cluster.peers.keySet()) {
+                if (!node.equals(leader)) {
+                    cluster.start(node, LIMITS);
+                }
+            }
 
             assertThat(cluster.proposeAnywhere()).isGreaterThan(acknowledged);
             assertThat(cluster.fatal).isEmpty();
@@ -94,6 +121,20 @@ final class ElectionsTest {
             assertThat(vote(cluster.host(node), "y", 99, longer)).isFalse();
             assertThat(vote(cluster.host(node), "y", 101, longer)).isTrue();
         }
+    }
+
+    /** Starts three founders, which it returns, and a fourth node with an empty replica that does not vote yet. */
+    private static List<NodeId> startWithReceiver(TestCluster cluster) throws IOException {
+        List<NodeId> founders = List.copyOf(cluster.peers.keySet());
+        cluster.peers.put(RECEIVER, "127.0.0.1:" + Ports.free());
+        for (NodeId node : cluster.peers.keySet()) {
+            cluster.start(node, LIMITS);
+            cluster.host(node)
+                    .create(TABLET, node.equals(RECEIVER) ? List.of() : founders)
+                    .join();
+        }
+        cluster.proposeAnywhere();
+        return founders;
     }
 
     /** Leaves one node, which has entries and no leader. */

@@ -86,6 +86,16 @@ final class RequestOrderTest {
     }
 
     @Test
+    void aRepeatedEntryIsNotAcknowledgedBeforeItsSync() {
+        try (ThreadTrap disk = ThreadTrap.at(ThreadTrap.LOG_SYNC)) {
+            var unusedFirst = peers.append(TERM, LAST, 3, -1);
+            disk.awaitThread();
+
+            assertThat(peers.append(TERM, LAST, 3, -1).join().getMatchIndex()).isNegative();
+        }
+    }
+
+    @Test
     void aReplacingEntryIsNotTakenForSyncedBecauseTheReplacedOneWas() {
         CompletableFuture<AppendEntriesReplyProto> repeated;
         try (ThreadTrap disk = ThreadTrap.at(ThreadTrap.LOG_SYNC)) {
