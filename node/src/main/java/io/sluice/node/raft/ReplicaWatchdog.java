@@ -144,7 +144,7 @@ final class ReplicaWatchdog {
             LogEviction.run(division, hosted.stateMachine().applied().index());
         }
         elections.startIfVoter(division);
-        if (hosted.standstill().checks() * PERIOD_MILLIS >= standstillMax.toMillis()) {
+        if (hosted.standstill().stuckChecks() * PERIOD_MILLIS >= standstillMax.toMillis()) {
             report("the replica of " + hosted.tablet() + " has applied nothing for " + standstillMax.toSeconds()
                     + " s, although there are entries to apply after "
                     + hosted.stateMachine().applied());

@@ -11,6 +11,7 @@ import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.log.EntrySlice;
+import io.sluice.node.raft.log.LogCut;
 import io.sluice.node.raft.log.LogEviction;
 import io.sluice.node.raft.log.LogFile;
 import io.sluice.node.raft.log.LogGuard;
@@ -143,8 +144,9 @@ public final class TabletStateMachine extends BaseStateMachine {
                     storage.getStorageDir().getRoot().toPath().resolve("state"));
             store.open(folder.rows());
             LogPosition applied = openMachine();
-            LogGuard.check(tablet, storage, applied, folder.installed());
             Path log = storage.getStorageDir().getCurrentDir().toPath();
+            LogCut.finish(log, applied.index());
+            LogGuard.check(tablet, storage, applied, folder.installed());
             retention.trim(log, applied.index());
             logDirectory = log;
         });

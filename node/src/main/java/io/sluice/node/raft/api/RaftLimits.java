@@ -19,7 +19,7 @@ import java.time.Duration;
  *     space
  * @param replyThreads number of threads that complete futures and call the listener
  * @param closeMax how long closing may wait for other nodes to take over leadership
- * @param standstillMax how long a replica may apply nothing, although entries are waiting, before the process ends
+ * @param standstillMax how long a replica may apply none of its own committed entries before the process ends
  */
 public record RaftLimits(
         long waitingBytesMax,

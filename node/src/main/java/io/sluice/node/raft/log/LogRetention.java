@@ -154,7 +154,7 @@ public final class LogRetention {
         return checkpoints.isEmpty() ? first : Math.min(first, checkpoints.first() + 1);
     }
 
-    /** Deletes unneeded segments before the log is opened, because Ratis reads the whole log at startup. */
+    /** Deletes unneeded entries before the log is opened, because Ratis reads the whole log at startup. */
     public void trim(Path log, long flushed) throws IOException {
         List<Segment> closed = segments(log);
         OptionalLong last = lastPurgeable(closed, flushed, List.of(), Long.MAX_VALUE);
@@ -165,6 +165,7 @@ public final class LogRetention {
                 }
             }
         }
+        LogCut.before(log, flushed - limits.logEntriesKept());
     }
 
     public LogReaders readers() {
