@@ -124,7 +124,6 @@ public final class RaftHost implements Tablets, AutoCloseable {
         PeerId self = config.peers().get().self();
         this.transport = new LinkTransport(
                 config,
-                loads,
                 (threads, candidacies) ->
                         new RaftRequests(self, threads, candidacies, this::stateMachineOf, creating::contains));
         Parameters parameters = transport.register(settings);

@@ -12,7 +12,6 @@ import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.link.Method;
 import io.sluice.node.raft.link.Traffic;
 import io.sluice.node.raft.ratis.LinkTransport;
-import io.sluice.node.raft.ratis.LogLoads;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -145,8 +144,7 @@ final class ReplicationTest {
                     RaftConfig.of(cluster.leader(), "test", cluster.peers, folder),
                     Duration.ofHours(1),
                     Duration.ofHours(2));
-            try (var transport =
-                    new LinkTransport(patient, new LogLoads(), (threads, votes) -> CompletableFuture::completedFuture)) {
+            try (var transport = new LinkTransport(patient, (threads, votes) -> CompletableFuture::completedFuture)) {
                 AtomicInteger ofStopped = new AtomicInteger();
                 AtomicInteger ofRunning = new AtomicInteger();
                 LogAppender stopped = toUnknownFollower(transport, leader, 0, ofStopped);

@@ -31,7 +31,7 @@ final class EntryReader {
      */
     record Range(long first, int count, long bytes, boolean isFull) {}
 
-    EntryReader(RaftServer.Division replica, LogLoads loads) {
+    EntryReader(RaftServer.Division replica) {
         this.replica = replica;
     }
 

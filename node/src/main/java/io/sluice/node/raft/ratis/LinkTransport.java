@@ -54,7 +54,6 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
     private static final long VOTE_MILLIS = 2_000;
 
     private final RaftConfig config;
-    private final LogLoads loads;
     private final LinkThreads threads;
     private final Links links;
     private final RequestHandler requests;
@@ -64,10 +63,8 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
     /** Those of the latest term in which this node led each group. */
     private final Map<RaftGroupMemberId, FollowerInfo> followers = new ConcurrentHashMap<>();
 
-    public LinkTransport(
-            RaftConfig config, LogLoads loads, BiFunction<Executor, Candidacies, RequestHandler> newHandler) {
+    public LinkTransport(RaftConfig config, BiFunction<Executor, Candidacies, RequestHandler> newHandler) {
         this.config = config;
-        this.loads = loads;
         this.threads = new LinkThreads();
         this.links = new Links(config, threads);
         this.requests = newHandler.apply(threads.blocking(), candidacies);
@@ -119,7 +116,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
         followers.put(RaftGroupMemberId.valueOf(follower.getId(), group), follower);
         LeavingVoterLast order = new LeavingVoterLast(
                 peer -> peer.equals(replica.getId()) ? replica.getRaftLog().getFlushIndex() : matchIndex(peer, group));
-        return new LinkAppender(replica, leader, follower, links, new EntryReader(replica, loads), order);
+        return new LinkAppender(replica, leader, follower, links, new EntryReader(replica), order);
     }
 
     private long matchIndex(RaftPeerId peer, RaftGroupId group) {
