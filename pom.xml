@@ -6,7 +6,7 @@
 
   <groupId>io.sluice</groupId>
   <artifactId>sluice</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>sluice</name>
   <description>Durable, clustered messaging: queues, topics and streams.</description>
