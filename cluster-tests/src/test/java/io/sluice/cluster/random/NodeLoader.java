@@ -44,14 +44,7 @@ final class NodeLoader extends URLClassLoader {
             return (Process) loadClass(EmbeddedNode.class.getName())
                     .getConstructors()[0]
                     .newInstance(
-                            file,
-                            variables,
-                            relays,
-                            log,
-                            disconnect,
-                            beforeLine,
-                            machine.output(),
-                            machine.clock());
+                            file, variables, relays, log, disconnect, beforeLine, machine.output(), machine.clock());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot start " + getName(), e);
         } finally {

@@ -53,7 +53,8 @@ final class RaftInvariants {
         NavigableMap<Long, Leader> leaders = leadersByTablet.computeIfAbsent(request.tablet(), none -> new TreeMap<>());
         Leader leader = leaders.computeIfAbsent(request.term(), none -> new Leader(request.from()));
         if (!leader.id.equals(request.from())) {
-            violate("t%d has two leaders in term %d: %s and %s".formatted(request.tablet(), request.term(), leader.id, request.from()));
+            violate("t%d has two leaders in term %d: %s and %s"
+                    .formatted(request.tablet(), request.term(), leader.id, request.from()));
             return;
         }
         for (LogPosition entry : request.entries()) {
@@ -80,7 +81,8 @@ final class RaftInvariants {
             votes++;
             RaftRequest before = voter.votes.putIfAbsent(request.term(), request);
             if (before != null && !before.from().equals(request.from())) {
-                violate("%s voted twice in term %d of t%d: for %s and %s".formatted(request.to(), request.term(), request.tablet(), before.from(), request.from()));
+                violate("%s voted twice in term %d of t%d: for %s and %s"
+                        .formatted(request.to(), request.term(), request.tablet(), before.from(), request.from()));
             }
             voter.acknowledged.headMap(request.term()).values().forEach(entry -> requireEntry(request, entry));
         } else if (request.lastEntry().term() == request.term()) {
@@ -88,7 +90,10 @@ final class RaftInvariants {
             acknowledgements++;
             voter.acknowledged.merge(
                     request.term(), request.lastEntry(), (one, other) -> one.compareTo(other) > 0 ? one : other);
-            voter.votes.tailMap(request.term(), false).values().forEach(vote -> requireEntry(vote, request.lastEntry()));
+            voter.votes
+                    .tailMap(request.term(), false)
+                    .values()
+                    .forEach(vote -> requireEntry(vote, request.lastEntry()));
         }
     }
 
@@ -98,7 +103,8 @@ final class RaftInvariants {
         if (first != null) {
             comparisons++;
             if (!first.entry.equals(entry)) {
-                violate("in %s, %s applied %s, but %s applied %s".formatted(group, first.node, first.entry, node, entry));
+                violate("in %s, %s applied %s, but %s applied %s"
+                        .formatted(group, first.node, first.entry, node, entry));
             }
         }
     }
@@ -132,7 +138,8 @@ final class RaftInvariants {
     /** A replica that had the entry before its vote would have refused. So it acknowledged for a term that had ended. */
     private void requireEntry(RaftRequest vote, LogPosition acknowledged) {
         if (vote.lastEntry().compareTo(acknowledged) < 0) {
-            violate("%s acknowledged %s of t%d, although it voted in term %d for %s, whose log ended at %s".formatted(vote.to(), acknowledged, vote.tablet(), vote.term(), vote.from(), vote.lastEntry()));
+            violate("%s acknowledged %s of t%d, although it voted in term %d for %s, whose log ended at %s"
+                    .formatted(vote.to(), acknowledged, vote.tablet(), vote.term(), vote.from(), vote.lastEntry()));
         }
     }
 
@@ -145,7 +152,8 @@ final class RaftInvariants {
 
     private void requireCommitted(int tablet, LogPosition committed, Leader later, LogPosition entry) {
         if (!entry.fits(committed)) {
-            violate("%s of t%d was committed, but the later leader %s has %s".formatted(committed, tablet, later.id, entry));
+            violate("%s of t%d was committed, but the later leader %s has %s"
+                    .formatted(committed, tablet, later.id, entry));
         }
     }
 

@@ -36,8 +36,7 @@ final class RaftInvariantsTest {
 
     @Test
     void twoVotesInATermAreCaught() {
-        assertCaught(
-                "n2 voted twice", List.of(accepted(vote("n1", 2, at(1, 4))), accepted(vote("n3", 2, at(1, 4)))));
+        assertCaught("n2 voted twice", List.of(accepted(vote("n1", 2, at(1, 4))), accepted(vote("n3", 2, at(1, 4)))));
     }
 
     @Test

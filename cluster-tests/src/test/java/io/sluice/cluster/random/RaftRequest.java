@@ -96,7 +96,8 @@ record RaftRequest(
     private static RaftRequest of(
             Kind kind, RaftRpcRequestProto header, long term, List<LogPosition> entries, long commitIndex) {
         // A group's id ends in the number of its tablet.
-        int tablet = header.getRaftGroupId().getId().asReadOnlyByteBuffer().slice().getInt(12) & Integer.MAX_VALUE;
+        int tablet =
+                header.getRaftGroupId().getId().asReadOnlyByteBuffer().slice().getInt(12) & Integer.MAX_VALUE;
         return new RaftRequest(
                 kind,
                 tablet,
