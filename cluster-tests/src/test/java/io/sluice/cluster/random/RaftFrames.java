@@ -28,16 +28,20 @@ final class RaftFrames {
     private final RequestHolds holds;
     private final Map<Long, RaftRequest> unanswered = new ConcurrentHashMap<>();
 
-    private record Frame(int type, long call, byte[] bytes) {
+    private record Frame(int type, long call, ByteBuffer whole) {
         static Frame read(DataInputStream input) throws IOException {
             int bodyBytes = input.readInt();
             ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + bodyBytes).putInt(bodyBytes);
             input.readFully(frame.array(), frame.position(), frame.remaining());
-            return new Frame(frame.get(), frame.getLong(), frame.array());
+            return new Frame(frame.get(), frame.getLong(), frame);
+        }
+
+        byte[] bytes() {
+            return whole.array();
         }
 
         byte[] body() {
-            return Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length);
+            return Arrays.copyOfRange(bytes(), HEADER_BYTES, whole.capacity());
         }
     }
 
@@ -53,11 +57,11 @@ final class RaftFrames {
             Frame frame = Frame.read(input);
             Optional<RaftRequest> request = RaftRequest.parse(frame.type, frame.body());
             if (request.isEmpty()) {
-                output.accept(frame.bytes);
+                output.accept(frame.bytes());
             } else {
                 unanswered.put(frame.call, request.get());
                 invariants.sent(request.get());
-                holds.carryRequest(request.get(), () -> output.accept(frame.bytes));
+                holds.carryRequest(request.get(), () -> output.accept(frame.bytes()));
             }
         }
     }
@@ -73,12 +77,12 @@ final class RaftFrames {
             Frame frame = Frame.read(input);
             RaftRequest request = frame.type == REPLY || frame.type == REFUSAL ? unanswered.remove(frame.call) : null;
             if (request == null) {
-                output.accept(frame.bytes);
+                output.accept(frame.bytes());
             } else {
                 if (frame.type == REPLY && request.isAcceptedBy(frame.body())) {
                     invariants.accepted(request);
                 }
-                holds.carryReply(request, () -> output.accept(frame.bytes));
+                holds.carryReply(request, () -> output.accept(frame.bytes()));
             }
         }
     }

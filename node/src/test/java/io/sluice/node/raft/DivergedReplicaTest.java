@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.model.NodeId;
-import io.sluice.node.raft.ratis.VotersRecord;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,7 +86,7 @@ final class DivergedReplicaTest {
             NodeId leader = leaderOfALaterTerm(others);
             ScriptedPeers peers = ScriptedPeers.start(cluster, others.parts(REAL));
             peers.append(1, START, ownLastIndex, -1).join();
-            Path log = VotersRecord.file(peers.replica()).getParent();
+            Path log = cluster.host(REAL).lifecycle().folder(TABLET).resolve(ReplicaFolders.LOG);
             Path logBefore = folder.resolve("log-before");
             StoreFiles.copy(log, logBefore);
 
