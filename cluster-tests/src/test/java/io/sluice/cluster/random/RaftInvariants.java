@@ -135,7 +135,7 @@ final class RaftInvariants {
                         comparisons);
     }
 
-    /** A replica that had the entry before its vote would have refused. So it acknowledged for a term that had ended. */
+    /** A replica that had the entry before its vote would have refused. So it acknowledged for an ended term. */
     private void requireEntry(RaftRequest vote, LogPosition acknowledged) {
         if (vote.lastEntry().compareTo(acknowledged) < 0) {
             violate("%s acknowledged %s of t%d, although it voted in term %d for %s, whose log ended at %s"
