@@ -71,6 +71,17 @@ final class RequestOrderTest {
         assertThat(vote.join().getServerReply().getSuccess()).isTrue();
     }
 
+    /** As when it could not store its own vote. */
+    @Test
+    void aCandidateWhoseThreadHasFailedFollowsTheNextLeader() {
+        try (ThreadTrap candidate = ThreadTrap.at(ThreadTrap.ELECTION_RESULT)) {
+            candidate.awaitThread();
+            candidate.failThreads();
+        }
+
+        assertThat(peers.append(TERM + 1, LAST, 3, -1).join().getMatchIndex()).isEqualTo(3);
+    }
+
     @Test
     void anEntryIsNotAcknowledgedAfterAVoteInALaterTerm() {
         CompletableFuture<AppendEntriesReplyProto> append;

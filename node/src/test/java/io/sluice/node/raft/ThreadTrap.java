@@ -32,6 +32,7 @@ final class ThreadTrap extends TurboFilter implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final String line;
     private final Predicate<String> arguments;
+    private volatile boolean fails;
 
     private ThreadTrap(String line, Predicate<String> arguments) {
         this.line = line;
@@ -55,12 +56,20 @@ final class ThreadTrap extends TurboFilter implements AutoCloseable {
                 .isTrue();
     }
 
+    /** Has the caught threads throw when they go on. */
+    void failThreads() {
+        fails = true;
+    }
+
     @Override
     public FilterReply decide(
             Marker marker, Logger logger, Level level, @Nullable String format, Object[] values, Throwable thrown) {
         if (line.equals(format) && arguments.test(Arrays.toString(values))) {
             caught.countDown();
             Uninterruptibles.awaitUninterruptibly(closed);
+            if (fails) {
+                throw new IllegalStateException("a planted failure");
+            }
         }
         return FilterReply.NEUTRAL;
     }

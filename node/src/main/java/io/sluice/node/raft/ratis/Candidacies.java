@@ -1,6 +1,7 @@
 package io.sluice.node.raft.ratis;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,11 @@ public final class Candidacies {
     private static final int WAITS_MAX = 5_000;
 
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** Part of the name of a candidate's thread, and of those that send its requests. */
+    private static final String ELECTION_THREAD = "-LeaderElection";
+
+    private static final int THREADS_STARTED_MEANWHILE_MAX = 32;
 
     private final Set<RaftGroupId> suspended = ConcurrentHashMap.newKeySet();
     private final Set<Call> unanswered = ConcurrentHashMap.newKeySet();
@@ -64,7 +70,7 @@ public final class Candidacies {
         RaftGroupId group = replica.getMemberId().getGroupId();
         suspended.add(group);
         try {
-            for (int waits = 0; replica.getInfo().isCandidate(); waits++) {
+            for (int waits = 0; isCampaigning(replica); waits++) {
                 if (waits == WAITS_MAX || !replica.getInfo().isAlive()) {
                     throw new IOException("the replica's own election has not ended");
                 }
@@ -74,6 +80,23 @@ public final class Candidacies {
             return step.get();
         } finally {
             suspended.remove(group);
+        }
+    }
+
+    /**
+     * A candidate's thread ends if it fails, as when it cannot store its vote. Ratis then leaves the role as it is, and
+     * only a request can change it.
+     */
+    private static boolean isCampaigning(RaftServer.Division replica) {
+        if (!replica.getInfo().isCandidate()) {
+            return false;
+        }
+        synchronized (replica) { // Ratis sets the role and starts the thread under this lock
+            ThreadGroup group = replica.getThreadGroup();
+            Thread[] threads = new Thread[group.activeCount() + THREADS_STARTED_MEANWHILE_MAX];
+            int count = group.enumerate(threads);
+            return Arrays.stream(threads, 0, count)
+                    .anyMatch(thread -> thread.getName().contains(ELECTION_THREAD));
         }
     }
 
