@@ -111,7 +111,7 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
         });
         unfitNodes = unfit;
         rule.check(new FitnessRule.Observations(members.voters(), reports, silent, diskFinding(), replicas(host)))
-                .forEach(action -> perform(action, statuses, probes, host));
+                .forEach(action -> perform(action, statuses, silent, probes, host));
         logChange();
     }
 
@@ -154,8 +154,15 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
     }
 
     private void perform(
-            FitnessRule.Action action, Map<NodeId, StatusResponse> statuses, Probes probes, RaftHost host) {
+            FitnessRule.Action action,
+            Map<NodeId, StatusResponse> statuses,
+            Set<NodeId> silent,
+            Probes probes,
+            RaftHost host) {
         if (action instanceof FitnessRule.Probe probe) {
+            if (silent.contains(probe.node())) {
+                probes.disconnect(probe.node()); // forwarded calls may be waiting for a new connection
+            }
             var unused = probes.probe(probe.node(), connectionsToTest(probe, statuses))
                     .thenAccept(outcome -> rule.probed(probe.node(), outcome));
         } else if (action instanceof FitnessRule.Transfer transfer) {

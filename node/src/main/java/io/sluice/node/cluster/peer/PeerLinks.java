@@ -38,6 +38,11 @@ public final class PeerLinks implements AutoCloseable {
         }
     }
 
+    /** Closes the link to a node, if there is one. */
+    void discard(NodeId node) {
+        Optional.ofNullable(links.remove(node)).ifPresent(PeerLink::close);
+    }
+
     /** Closes the links to former members and former addresses. */
     public void closeOutdated() {
         links.forEach((node, link) -> {

@@ -73,6 +73,11 @@ public final class Probes implements AutoCloseable {
                 .exceptionally(failure -> Outcome.CALL_FAILED);
     }
 
+    /** Has the next probe open a new connection. A firewall may refuse those, and let the established ones pass. */
+    public void disconnect(NodeId node) {
+        own.discard(node);
+    }
+
     private CompletableFuture<Outcome> send(NodeId node, Set<Traffic> ofRaft) {
         own.closeOutdated();
         PeerLink link = own.to(node);
