@@ -28,20 +28,22 @@ final class RaftFrames {
     private final RequestHolds holds;
     private final Map<Long, RaftRequest> unanswered = new ConcurrentHashMap<>();
 
-    private record Frame(int type, long call, ByteBuffer whole) {
-        static Frame read(DataInputStream input) throws IOException {
-            int bodyBytes = input.readInt();
-            ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + bodyBytes).putInt(bodyBytes);
-            input.readFully(frame.array(), frame.position(), frame.remaining());
-            return new Frame(frame.get(), frame.getLong(), frame);
-        }
+    private static final class Frame {
+        final int type;
+        final long call;
+        final byte[] bytes;
 
-        byte[] bytes() {
-            return whole.array();
+        Frame(DataInputStream input) throws IOException {
+            int bodyBytes = input.readInt();
+            bytes = new byte[HEADER_BYTES + bodyBytes];
+            ByteBuffer header = ByteBuffer.wrap(bytes).putInt(bodyBytes);
+            input.readFully(bytes, header.position(), header.remaining());
+            type = header.get();
+            call = header.getLong();
         }
 
         byte[] body() {
-            return Arrays.copyOfRange(bytes(), HEADER_BYTES, whole.capacity());
+            return Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length);
         }
     }
 
@@ -54,14 +56,14 @@ final class RaftFrames {
     void carryRequests(DataInputStream input, Consumer<byte[]> output) throws IOException {
         output.accept(new byte[] {input.readByte()}); // the kind of traffic
         while (true) {
-            Frame frame = Frame.read(input);
+            Frame frame = new Frame(input);
             Optional<RaftRequest> request = RaftRequest.parse(frame.type, frame.body());
             if (request.isEmpty()) {
-                output.accept(frame.bytes());
+                output.accept(frame.bytes);
             } else {
                 unanswered.put(frame.call, request.get());
                 invariants.sent(request.get());
-                holds.carryRequest(request.get(), () -> output.accept(frame.bytes()));
+                holds.carryRequest(request.get(), () -> output.accept(frame.bytes));
             }
         }
     }
@@ -74,15 +76,15 @@ final class RaftFrames {
                 .put(input.readNBytes(nameBytes))
                 .array());
         while (true) {
-            Frame frame = Frame.read(input);
+            Frame frame = new Frame(input);
             RaftRequest request = frame.type == REPLY || frame.type == REFUSAL ? unanswered.remove(frame.call) : null;
             if (request == null) {
-                output.accept(frame.bytes());
+                output.accept(frame.bytes);
             } else {
                 if (frame.type == REPLY && request.isAcceptedBy(frame.body())) {
                     invariants.accepted(request);
                 }
-                holds.carryReply(request, () -> output.accept(frame.bytes()));
+                holds.carryReply(request, () -> output.accept(frame.bytes));
             }
         }
     }
