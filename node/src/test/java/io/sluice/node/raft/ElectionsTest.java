@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.node.fixture.Ports;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.ratis.Elections;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ final class ElectionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"old=peers", "old=null"})
     void aNodeThatFailedWhileItWasAddedVotesWhenItReturns(String configuration) throws IOException {
-        try (TestCluster cluster = new TestCluster(folder, TestCluster::withLongTimeouts)) {
+        try (TestCluster cluster = new TestCluster(folder, ElectionsTest::outlastingAStop)) {
             List<NodeId> founders = startWithReceiver(cluster);
             NodeId leader = cluster.leader();
             CompletableFuture<Void> added;
@@ -135,6 +136,10 @@ final class ElectionsTest {
         }
         cluster.proposeAnywhere();
         return founders;
+    }
+
+    private static RaftConfig outlastingAStop(RaftConfig usual) {
+        return TestCluster.withElectionTimeout(usual, Duration.ofSeconds(2), Duration.ofSeconds(3));
     }
 
     /** Leaves one node, which has entries and no leader. */
