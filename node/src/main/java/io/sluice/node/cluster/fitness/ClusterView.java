@@ -91,6 +91,7 @@ final class ClusterView {
         reports.forEach((node, report) -> {
             // A node whose disk is low refuses sends, and would pass the leadership back.
             if (voters.contains(node)
+                    && !report.syncOverdue()
                     && report.severity().isMilderThan(own)
                     && severityOfConnections(node).isMilderThan(own)
                     && (!report.diskLow() || own == Severity.CANNOT_SERVE)
@@ -110,9 +111,13 @@ final class ClusterView {
                 .isPresent();
     }
 
-    /** Whether the other voters that report are a majority. */
+    /** Whether the other voters that report, and whose disks answer, are a majority. */
     boolean isDispensable(List<NodeId> voters) {
-        return voters.stream().filter(reports::containsKey).count() > voters.size() / 2;
+        long working = reports.entrySet().stream()
+                .filter(report ->
+                        voters.contains(report.getKey()) && !report.getValue().syncOverdue())
+                .count();
+        return working > voters.size() / 2;
     }
 
     boolean isLedElsewhere(TabletId tablet) {

@@ -15,8 +15,11 @@ import java.util.stream.Collectors;
  *
  * @param failedProbes the nodes that it cannot call
  * @param led the tablets that it leads
+ * @param syncOverdue whether its disk hangs, which it does not report as slow if most others hang too
  */
-record Report(Severity severity, Set<NodeId> failedProbes, Set<TabletId> led, boolean diskLow) {
+record Report(Severity severity, Set<NodeId> failedProbes, Set<TabletId> led, boolean diskLow, boolean syncOverdue) {
+    private static final long OVERDUE_MICROS = 2_000_000;
+
     Report {
         failedProbes = Set.copyOf(failedProbes);
         led = Set.copyOf(led);
@@ -39,7 +42,8 @@ record Report(Severity severity, Set<NodeId> failedProbes, Set<TabletId> led, bo
                         .filter(ReplicaReport::getReady)
                         .map(replica -> new TabletId(replica.getTablet()))
                         .collect(Collectors.toSet()),
-                status.getDiskLow());
+                status.getDiskLow(),
+                status.getSyncMicros() >= OVERDUE_MICROS);
     }
 
     static Impairment impairmentOf(Severity severity) {

@@ -3,8 +3,14 @@ package io.sluice.node.cluster.fitness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.cluster.fitness.Finding.Severity;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.TabletId;
+import io.sluice.peer.v1.StatusResponse;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -270,6 +276,24 @@ final class FitnessRuleTest {
         cluster.run(LONG_MILLIS);
 
         assertServesAfterOneShortGap(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStallCountsAgainstTheLeaderUnlessTheFollowersDisksHang(boolean disksHang) {
+        List<NodeId> nodes = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
+        StatusResponse status = StatusResponse.newBuilder()
+                .setSyncMicros(disksHang ? 5_000_000 : 500)
+                .build();
+        Report follower = Report.of(status, nodes);
+        FitnessRule rule = new FitnessRule(nodes.get(0), Duration.ofSeconds(1), () -> 0);
+        rule.check(new FitnessRule.Observations(
+                nodes, Map.of(nodes.get(1), follower, nodes.get(2), follower), Set.of(), Optional.empty(), List.of()));
+
+        rule.stalled(new TabletId(1), nodes);
+
+        assertThat(rule.finding().isEmpty()).as("is fit").isEqualTo(disksHang);
+        assertThat(rule.mayStand(new TabletId(1))).isEqualTo(disksHang);
     }
 
     @Test

@@ -26,7 +26,7 @@ final class ReportTest {
         status.getFitnessBuilder().setImpairment(Report.impairmentOf(severity)).addFailedProbes("n3");
         status.addReplicasBuilder().setTablet(1).setReady(true);
         status.addReplicasBuilder().setTablet(2);
-        Report expected = new Report(severity, Set.of(N3), Set.of(new TabletId(1)), true);
+        Report expected = new Report(severity, Set.of(N3), Set.of(new TabletId(1)), true, false);
 
         assertThat(Report.of(status.build(), MEMBERS)).isEqualTo(expected);
         assertThat(Report.of(Probes.brief(status.build(), StatusRequest.getDefaultInstance()), MEMBERS))
@@ -40,6 +40,7 @@ final class ReportTest {
                 .addAllReached(List.of("n1", "n2"))
                 .build();
 
-        assertThat(Report.of(status, MEMBERS)).isEqualTo(new Report(Severity.SLOW_DISK, Set.of(N3), Set.of(), false));
+        assertThat(Report.of(status, MEMBERS))
+                .isEqualTo(new Report(Severity.SLOW_DISK, Set.of(N3), Set.of(), false, false));
     }
 }

@@ -92,7 +92,7 @@ final class SimulatedCluster {
 
         private void hear(Node other) {
             Set<TabletId> led = other.leads() ? Set.of(TABLET) : Set.of();
-            reports.put(other, new Report(other.severity(), other.rule.failedProbes(), led, other.diskLow));
+            reports.put(other, new Report(other.severity(), other.rule.failedProbes(), led, other.diskLow, false));
             heardMillis.put(other, nowMillis);
         }
 
