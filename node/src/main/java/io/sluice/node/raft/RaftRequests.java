@@ -128,7 +128,10 @@ final class RaftRequests implements RequestHandler {
     private CompletableFuture<AppendEntriesReplyProto> append(
             TabletStateMachine machine, RaftServer.Division replica, AppendEntriesRequestProto append)
             throws IOException {
-        if (append.getLeaderTerm() >= replica.getInfo().getCurrentTerm()) {
+        // A snapshot can be of a later term than the replica has heard of.
+        long latestTerm =
+                Math.max(replica.getInfo().getCurrentTerm(), machine.applied().term());
+        if (append.getLeaderTerm() >= latestTerm) {
             requireSameHistory(machine, append);
         }
         boolean truncates = replacesEntries(replica.getRaftLog(), append);

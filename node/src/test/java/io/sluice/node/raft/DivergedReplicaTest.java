@@ -110,6 +110,23 @@ final class DivergedReplicaTest {
     }
 
     @Test
+    void aLeaderOfAnEarlierTermThanTheSnapshotClosesNoReplica() throws IOException {
+        try (TestCluster others = new TestCluster(folder.resolve("others")).startAll(LIMITS)) {
+            NodeId leader = leaderOfALaterTerm(others);
+            ScriptedPeers peers = ScriptedPeers.start(cluster, others.parts(REAL));
+            TermIndex snapshot = others.log(leader).getLastEntryTermIndex();
+            soon().until(() ->
+                    peers.requestSnapshot(leader.value(), 1, snapshot).join().getResult()
+                            == InstallSnapshotResult.SNAPSHOT_INSTALLED);
+            soon().until(() -> cluster.appliedIndex(REAL) == snapshot.getIndex());
+
+            var refusal = peers.append(1, TermIndex.valueOf(1, snapshot.getIndex()), snapshot.getIndex(), -1);
+
+            assertThat(refusal.join().getMatchIndex()).isNegative();
+        }
+    }
+
+    @Test
     void aReplicaCastsNoVoteWhileItHasNeitherItsLogNorTheSnapshot() throws IOException {
         try (TestCluster others = new TestCluster(folder.resolve("others")).startAll(LIMITS)) {
             NodeId leader = leaderOfALaterTerm(others);
