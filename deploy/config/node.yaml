@@ -143,7 +143,7 @@ raft:
   snapshotInterval: 1m
 
   # Log entries to keep from before the last snapshot, 0 to 10000000. A follower that is further behind receives the
-  # whole state instead of the log.
+  # whole state instead of the log. Beyond 4000, a node's tablets share a tenth of its heap, at 264 bytes an entry.
   logEntriesKept: 2000
 
   # Maximum size of the log to keep per tablet, 16MB to 64GB, regardless of the number of entries. At startup the node
