@@ -77,44 +77,6 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
             long garbageBytes,
             Disk disk,
             String unfitToLead) {
-        /** Creates a node that is fit to lead, unless its disk is slow. */
-        public Node(
-                String nodeId,
-                String grpcAddress,
-                String httpAddress,
-                String peerAddress,
-                boolean reachable,
-                boolean draining,
-                int tabletsLed,
-                int tabletsHeld,
-                Duration uptime,
-                String version,
-                int format,
-                Duration clockDifference,
-                boolean warmingUp,
-                String slowDisk,
-                long garbageBytes,
-                Disk disk) {
-            this(
-                    nodeId,
-                    grpcAddress,
-                    httpAddress,
-                    peerAddress,
-                    reachable,
-                    draining,
-                    tabletsLed,
-                    tabletsHeld,
-                    uptime,
-                    version,
-                    format,
-                    clockDifference,
-                    warmingUp,
-                    slowDisk,
-                    garbageBytes,
-                    disk,
-                    slowDisk.isEmpty() ? "" : "its disk is slow: " + slowDisk);
-        }
-
         /** Creates a node whose disk space is unknown. */
         public Node(
                 String nodeId,
@@ -148,7 +110,8 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
                     warmingUp,
                     slowDisk,
                     garbageBytes,
-                    new Disk(0, 0, false));
+                    new Disk(0, 0, false),
+                    slowDisk.isEmpty() ? "" : "its disk is slow: " + slowDisk);
         }
 
         /** Creates a node whose disk is not slow and holds no garbage. */
