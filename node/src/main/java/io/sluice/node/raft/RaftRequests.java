@@ -11,12 +11,12 @@ import io.sluice.node.raft.ratis.ConfigurationGuard;
 import io.sluice.node.raft.ratis.Elections;
 import io.sluice.node.raft.ratis.GroupIds;
 import io.sluice.node.raft.ratis.ResponseFilter;
+import io.sluice.node.raft.ratis.Truncations;
 import io.sluice.node.storage.file.StoreFailure;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -30,7 +30,6 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.LifeCycle;
@@ -49,7 +48,6 @@ final class RaftRequests implements RequestHandler {
     private static final int WAITING_BEFORE_ENTRIES_MAX = 12;
 
     private static final int WAITING_MAX = 64;
-    private static final long TRUNCATION_CHECK_MILLIS = 100;
 
     private final ByteString self;
     private final Elections elections = new Elections();
@@ -134,10 +132,10 @@ final class RaftRequests implements RequestHandler {
         if (append.getLeaderTerm() >= latestTerm) {
             requireSameHistory(machine, append);
         }
-        boolean truncates = replacesEntries(replica.getRaftLog(), append);
+        boolean truncates = Truncations.replacesEntries(replica.getRaftLog(), append);
         CompletableFuture<AppendEntriesReplyProto> reply = configurations.append(replica, CommitGuard.limit(append));
         if (truncates) {
-            awaitTruncation(replica, reply);
+            Truncations.await(replica, reply);
         }
         return reply.thenApply(answer -> ResponseFilter.filter(replica, append, answer));
     }
@@ -165,28 +163,6 @@ final class RaftRequests implements RequestHandler {
                     + "; writes that were acknowledged with the former may be lost");
             machine.failures().accept(StoreFailure.damaged("the replicas differ", finding));
             throw finding;
-        }
-    }
-
-    private static boolean replacesEntries(RaftLog log, AppendEntriesRequestProto append) {
-        for (LogEntryProto entry : append.getEntriesList()) {
-            TermIndex own = log.getTermIndex(entry.getIndex());
-            if (own != null && own.getTerm() != entry.getTerm()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Until the log's thread has truncated the file, the flush index still counts the replaced entries. A further
-     * request would acknowledge or commit the new ones before they are on disk.
-     */
-    private static void awaitTruncation(RaftServer.Division replica, CompletableFuture<?> reply) {
-        while (!reply.isDone() && replica.getInfo().isAlive()) {
-            reply.handle((answer, thrown) -> true)
-                    .completeOnTimeout(false, TRUNCATION_CHECK_MILLIS, TimeUnit.MILLISECONDS)
-                    .join();
         }
     }
 
