@@ -102,13 +102,16 @@ final class ClusterView {
         return successors;
     }
 
-    /** A leader that needs a follower which is as badly off as this node would wait for it just as long. */
+    /**
+     * A leader that needs a follower which is as badly off as this node would wait for it just as long. A node that
+     * cannot serve may be unable to hear a healthy follower, so it relies on the successor's probes of that one.
+     */
     private boolean helpsToCommit(NodeId voter, Severity own) {
         Optional<Severity> severity = voter.equals(self)
                 ? Optional.of(own)
                 : Optional.ofNullable(reports.get(voter)).map(Report::severity);
-        return severity.filter(known -> known.isMilderThan(own) || known == Severity.PARTLY_CONNECTED)
-                .isPresent();
+        return severity.map(known -> known.isMilderThan(own) || known == Severity.PARTLY_CONNECTED)
+                .orElse(own == Severity.CANNOT_SERVE);
     }
 
     /** Whether the other voters that report, and whose disks answer, are a majority. */
@@ -165,7 +168,7 @@ final class ClusterView {
         String outbound = notCalled.isEmpty() ? "" : "to " + names(notCalled);
         String inbound = notCalling.isEmpty() ? "" : "from " + names(notCalling);
         return "probes " + outbound + (outbound.isEmpty() || inbound.isEmpty() ? "" : ", and ") + inbound
-                + " fail, as with a firewall or a wrong MTU";
+                + " fail, as with a firewall, a wrong MTU, or an overloaded line or machine";
     }
 
     private static String names(Collection<NodeId> nodes) {

@@ -53,6 +53,7 @@ public final class Probes implements AutoCloseable {
         StatusResponse.Builder brief = StatusResponse.newBuilder()
                 .setFitness(status.getFitness().toBuilder().clearReason())
                 .setDiskLow(status.getDiskLow())
+                .setSyncMicros(status.getSyncMicros())
                 .setPadding(request.getPadding());
         status.getReplicasList().stream()
                 .filter(ReplicaReport::getReady)

@@ -6,6 +6,7 @@ import io.sluice.node.cluster.fitness.Finding.Severity;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.peer.v1.StatusResponse;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,24 @@ final class FitnessRuleTest {
 
             assertThat(cluster.unfit()).isEmpty();
             assertThat(cluster.node(1).leads()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5})
+    void theOthersServeWhicheverConnectionsOfTheLeaderAreCut(int size) {
+        for (int cuts = 0; cuts < 1 << (2 * (size - 1)); cuts++) {
+            SimulatedCluster cluster = new SimulatedCluster(size);
+            cluster.run(1_000 + 700L * (cuts % 11));
+
+            cluster.losesCalls = cutsOfFirstNode(cuts);
+            cluster.losesEntries = cluster.losesCalls;
+            cluster.losesHeartbeats = cluster.losesCalls;
+            cluster.run(30_000);
+
+            assertThat(cluster)
+                    .as("cuts %s", Integer.toBinaryString(cuts))
+                    .satisfies(FitnessRuleTest::assertServesAfterOneShortGap);
         }
     }
 
@@ -332,6 +351,12 @@ final class FitnessRuleTest {
         cluster.run(LONG_MILLIS);
 
         assertThat((long) cluster.probes).isLessThanOrEqualTo(9 * LONG_MILLIS / ProbeSchedule.ROUTINE_MILLIS);
+    }
+
+    /** Each other node has two bits: the lower cuts the calls to it, and the higher those from it. */
+    private static BiPredicate<Integer, Integer> cutsOfFirstNode(int cuts) {
+        return (from, to) -> (from == 1 || to == 1)
+                && BigInteger.valueOf(cuts).testBit(from == 1 ? 2 * (to - 2) : 2 * (from - 2) + 1);
     }
 
     private static void assertServesAfterOneShortGap(SimulatedCluster cluster) {

@@ -21,12 +21,14 @@ final class ReportTest {
     @ParameterizedTest
     @EnumSource
     void aBriefStatusTellsAsMuchAsAWholeOne(Severity severity) {
-        StatusResponse.Builder status =
-                StatusResponse.newBuilder().setDiskLow(true).addReached("n1");
+        StatusResponse.Builder status = StatusResponse.newBuilder()
+                .setDiskLow(true)
+                .setSyncMicros(5_000_000)
+                .addReached("n1");
         status.getFitnessBuilder().setImpairment(Report.impairmentOf(severity)).addFailedProbes("n3");
         status.addReplicasBuilder().setTablet(1).setReady(true);
         status.addReplicasBuilder().setTablet(2);
-        Report expected = new Report(severity, Set.of(N3), Set.of(new TabletId(1)), true, false);
+        Report expected = new Report(severity, Set.of(N3), Set.of(new TabletId(1)), true, true);
 
         assertThat(Report.of(status.build(), MEMBERS)).isEqualTo(expected);
         assertThat(Report.of(Probes.brief(status.build(), StatusRequest.getDefaultInstance()), MEMBERS))

@@ -103,11 +103,11 @@ final class SimulatedCluster {
                 if (nowMillis - heardMillis.getOrDefault(other, 0L) < 2_000) {
                     fresh.put(other.id, report);
                 }
-                // A status travels with the forwarded calls, which go to the leader, or else with the heartbeats.
-                if (!passes(other.leads() ? losesCalls : losesHeartbeats, this, other)) {
-                    silent.add(other.id);
-                }
             });
+            // A status travels with the forwarded calls, which go to the leader, or else with the heartbeats.
+            nodes.stream()
+                    .filter(other -> !passes(other.leads() ? losesCalls : losesHeartbeats, this, other))
+                    .forEach(other -> silent.add(other.id));
             Optional<NodeId> known =
                     leader.filter(led -> passes(losesHeartbeats, led, this)).map(led -> led.id);
             List<FitnessRule.Replica> replicas =
