@@ -120,7 +120,14 @@ final class RaftRequests implements RequestHandler {
     private <R> R inTerm(RaftServer.Division replica, long term, CheckedSupplier<R, IOException> request)
             throws IOException {
         requireGeneration(replica, term);
-        return term < replica.getInfo().getCurrentTerm() ? request.get() : candidacies.whileSuspended(replica, request);
+        if (term < replica.getInfo().getCurrentTerm()) {
+            return request.get();
+        }
+        return candidacies.whileSuspended(replica, () -> {
+            R reply = request.get();
+            elections.storeTerm(replica);
+            return reply;
+        });
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(

@@ -144,6 +144,7 @@ final class ReplicaWatchdog {
             LogEviction.run(division, hosted.stateMachine().applied().index());
         }
         elections.startIfVoter(division);
+        elections.endFailedCandidacy(division);
         if (hosted.standstill().stuckChecks() * PERIOD_MILLIS >= standstillMax.toMillis()) {
             report("the replica of " + hosted.tablet() + " has applied nothing for " + standstillMax.toSeconds()
                     + " s, although there are entries to apply after "

@@ -3,7 +3,9 @@ package io.sluice.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.node.raft.ratis.VoteRecord;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -12,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,35 @@ final class RequestOrderTest {
         }
 
         assertThat(peers.append(TERM + 1, LAST, 3, -1).join().getMatchIndex()).isEqualTo(3);
+    }
+
+    /** With the longest log it may be the only replica that can win. */
+    @Test
+    void aCandidateWhoseThreadHasFailedStandsAgain() {
+        try (ThreadTrap candidate = ThreadTrap.at(ThreadTrap.ELECTION_RESULT)) {
+            candidate.awaitThread();
+            candidate.failThreads();
+        }
+
+        try (ThreadTrap candidate = ThreadTrap.at(ThreadTrap.ELECTION_RESULT)) {
+            candidate.awaitThread();
+        }
+    }
+
+    /** After a restart in the earlier term, that term's leader could replace the entry. */
+    @Test
+    void anEntryIsNotAcknowledgedUntilItsTermIsStored() throws IOException {
+        RaftStorage storage = peers.replica().getRaftStorage();
+        Path obstacle = storage.getStorageDir().getCurrentDir().toPath().resolve(VoteRecord.FILE + ".tmp");
+        Files.createDirectory(obstacle);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(peers.append(TERM + 1, LAST, 3, -1)).failsWithin(Duration.ofMinutes(1));
+        }
+
+        Files.delete(obstacle);
+
+        await().until(() -> peers.append(TERM + 1, LAST, 3, -1).join().getMatchIndex() == 3);
+        assertThat(storage.getMetadataFile().getMetadata().getTerm()).isEqualTo(TERM + 1);
     }
 
     @Test

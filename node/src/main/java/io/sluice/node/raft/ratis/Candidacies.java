@@ -1,7 +1,6 @@
 package io.sluice.node.raft.ratis;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,18 +21,13 @@ import org.apache.ratis.util.function.CheckedSupplier;
  * <p>Ratis 3.3.0 runs a candidate on a thread that raises the term, stores the vote and takes the lead without the
  * replica's lock. If a request deposed the candidate meanwhile, that thread could overwrite a later vote on disk, or
  * lead a term that it has not won. So no request deposes a candidate: it waits until the candidate's own thread has
- * ended the election. Thread-safe.
+ * ended the election, or {@link Elections#endFailedCandidacy} has found that thread gone. Thread-safe.
  */
 public final class Candidacies {
     /** The candidate may have to sync its vote first. */
     private static final int WAITS_MAX = 5_000;
 
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
-    /** Part of the name of a candidate's thread, and of those that send its requests. */
-    private static final String ELECTION_THREAD = "-LeaderElection";
-
-    private static final int THREADS_STARTED_MEANWHILE_MAX = 32;
 
     private final Set<RaftGroupId> suspended = ConcurrentHashMap.newKeySet();
     private final Set<Call> unanswered = ConcurrentHashMap.newKeySet();
@@ -70,7 +64,7 @@ public final class Candidacies {
         RaftGroupId group = replica.getMemberId().getGroupId();
         suspended.add(group);
         try {
-            for (int waits = 0; isCampaigning(replica); waits++) {
+            for (int waits = 0; replica.getInfo().isCandidate(); waits++) {
                 if (waits == WAITS_MAX || !replica.getInfo().isAlive()) {
                     throw new IOException("the replica's own election has not ended");
                 }
@@ -80,23 +74,6 @@ public final class Candidacies {
             return step.get();
         } finally {
             suspended.remove(group);
-        }
-    }
-
-    /**
-     * A candidate's thread ends if it fails, as when it cannot store its vote. Ratis then leaves the role as it is, and
-     * only a request can change it.
-     */
-    private static boolean isCampaigning(RaftServer.Division replica) {
-        if (!replica.getInfo().isCandidate()) {
-            return false;
-        }
-        synchronized (replica) { // Ratis sets the role and starts the thread under this lock
-            ThreadGroup group = replica.getThreadGroup();
-            Thread[] threads = new Thread[group.activeCount() + THREADS_STARTED_MEANWHILE_MAX];
-            int count = group.enumerate(threads);
-            return Arrays.stream(threads, 0, count)
-                    .anyMatch(thread -> thread.getName().contains(ELECTION_THREAD));
         }
     }
 

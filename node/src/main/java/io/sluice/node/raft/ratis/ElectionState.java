@@ -69,6 +69,15 @@ final class ElectionState {
         return true;
     }
 
+    void becomeFollower(RaftServer.Division replica, String reason) throws IOException {
+        call(changeToFollower, replica, replica.getInfo().getCurrentTerm(), false, reason);
+    }
+
+    /** Writes the term and the vote. */
+    void store(RaftServer.Division replica) throws IOException {
+        call(persistMetadata, call(getState, replica));
+    }
+
     void adoptConfiguration(RaftServer.Division replica, LogEntryProto entry) throws IOException {
         call(updateConfiguration, call(getState, replica), List.of(entry));
     }

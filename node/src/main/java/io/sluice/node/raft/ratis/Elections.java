@@ -1,6 +1,7 @@
 package io.sluice.node.raft.ratis;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,6 +26,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Elections {
     private static final Logger LOG = LoggerFactory.getLogger(Elections.class);
+
+    /** Part of the name of a candidate's thread. */
+    private static final String ELECTION_THREAD = "-LeaderElection";
+
+    private static final int THREADS_STARTED_MEANWHILE_MAX = 32;
 
     private final ElectionState state = new ElectionState();
 
@@ -62,6 +68,45 @@ public final class Elections {
                 if (isWaiting(replica) && isVoter(replica, replica.getId())) {
                     state.startElectionTimer(replica);
                 }
+            }
+        }
+    }
+
+    /**
+     * A candidate's thread ends if it fails, as when it cannot store its vote. Ratis then leaves the role as it is, so
+     * the replica would never stand again. This makes it a follower.
+     */
+    public void endFailedCandidacy(RaftServer.Division replica) throws IOException {
+        if (isCandidateWithoutThread(replica)) {
+            synchronized (replica) { // Ratis sets the role and starts the thread under this lock
+                if (isCandidateWithoutThread(replica)) {
+                    state.becomeFollower(replica, "its election has failed");
+                }
+            }
+        }
+    }
+
+    private static boolean isCandidateWithoutThread(RaftServer.Division replica) {
+        if (!replica.getInfo().isCandidate()) {
+            return false;
+        }
+        ThreadGroup group = replica.getThreadGroup();
+        Thread[] threads = new Thread[group.activeCount() + THREADS_STARTED_MEANWHILE_MAX];
+        int count = group.enumerate(threads);
+        return Arrays.stream(threads, 0, count)
+                        .noneMatch(thread -> thread.getName().contains(ELECTION_THREAD))
+                && replica.getInfo().isAlive(); // closing ends that thread too
+    }
+
+    /**
+     * Ratis raises the term in memory first. If the write then fails, it never repeats it, and a restart would bring
+     * back an earlier term. For a replica that is no candidate.
+     */
+    public void storeTerm(RaftServer.Division replica) throws IOException {
+        long stored = replica.getRaftStorage().getMetadataFile().getMetadata().getTerm();
+        if (stored < replica.getInfo().getCurrentTerm()) {
+            synchronized (replica) {
+                state.store(replica);
             }
         }
     }
