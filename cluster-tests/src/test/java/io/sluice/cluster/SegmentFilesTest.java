@@ -9,13 +9,13 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.Directories;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.RaftLogs;
 import io.sluice.cluster.harness.SharedCluster;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -103,16 +102,9 @@ final class SegmentFilesTest {
     }
 
     private static List<Path> segments(NodeProcess node) {
-        return Awaitility.await()
-                .ignoreException(UncheckedIOException.class)
-                .until(
-                        () -> {
-                            try (Stream<Path> files = Files.walk(node.dataDirectory())) {
-                                return files.filter(file -> file.toString().matches(".*/rows/.*\\.seg"))
-                                        .toList();
-                            }
-                        },
-                        found -> true);
+        return Directories.files(node.dataDirectory(), ".*\\.seg").stream()
+                .filter(file -> file.toString().contains("/rows/"))
+                .toList();
     }
 
     private static boolean hasLinkedLogFile(NodeProcess node) throws IOException {

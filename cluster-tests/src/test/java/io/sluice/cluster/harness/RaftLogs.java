@@ -1,12 +1,8 @@
 package io.sluice.cluster.harness;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** What the names of a node's log files tell. */
 public final class RaftLogs {
@@ -17,18 +13,11 @@ public final class RaftLogs {
     /** First entry that the tablet's log still has; 0 when it was never purged. */
     public static long purgedUpTo(NodeProcess node, int tablet) {
         String groupSuffix = "%06x".formatted(tablet);
-        try (Stream<Path> files = Files.walk(node.dataDirectory())) {
-            return files.filter(file ->
-                            SEGMENT.matcher(file.getFileName().toString()).matches())
-                    .filter(file -> String.valueOf(file.getParent()).endsWith(groupSuffix + "/current"))
-                    .mapToLong(RaftLogs::start)
-                    .min()
-                    .orElse(0);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot list the logs of " + node, e);
-        } catch (UncheckedIOException e) {
-            return 0; // a file was purged while it was listed; ask again
-        }
+        return Directories.files(node.dataDirectory(), SEGMENT.pattern()).stream()
+                .filter(file -> String.valueOf(file.getParent()).endsWith(groupSuffix + "/current"))
+                .mapToLong(RaftLogs::start)
+                .min()
+                .orElse(0);
     }
 
     private static long start(Path file) {

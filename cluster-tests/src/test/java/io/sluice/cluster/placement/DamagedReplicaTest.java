@@ -7,19 +7,22 @@ import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.Directories;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Placements;
 import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,17 +87,14 @@ final class DamagedReplicaTest {
     /** Changes one byte of a text in the files with these names, and returns in how many. */
     static int alter(NodeProcess node, String names, String text) throws IOException {
         int altered = 0;
-        try (Stream<Path> files = Files.walk(node.dataDirectory())) {
-            for (Path found : files.filter(file -> file.getFileName().toString().matches(names))
-                    .toList()) {
+        for (Path found : Directories.files(node.dataDirectory(), names)) {
+            try (FileChannel file = FileChannel.open(found, StandardOpenOption.WRITE)) {
                 int place = Files.readString(found, StandardCharsets.ISO_8859_1).indexOf(text);
                 if (place >= 0) {
-                    try (RandomAccessFile file = new RandomAccessFile(found.toFile(), "rw")) {
-                        file.seek(place);
-                        file.write('!');
-                    }
-                    altered++;
+                    altered += file.write(ByteBuffer.wrap(new byte[] {'!'}), place);
                 }
+            } catch (NoSuchFileException deletedByTheNode) {
+                continue;
             }
         }
         return altered;
