@@ -184,9 +184,7 @@ public final class TabletRouter implements Router {
     @Override
     public int format(TabletId tablet) {
         int own = tablets.format(tablet);
-        return own == Format.NEWEST || tablet.equals(TabletId.CATALOG)
-                ? own
-                : Math.max(own, reachability.tablets().format(tablet));
+        return own == Format.NEWEST ? own : Math.max(own, reachability.tablets().format(tablet));
     }
 
     @Override

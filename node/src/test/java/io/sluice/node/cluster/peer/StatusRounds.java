@@ -1,6 +1,7 @@
 package io.sluice.node.cluster.peer;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.peer.v1.StatusResponse;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -12,6 +13,10 @@ public final class StatusRounds {
 
     public static void answer(Reachability reachability, NodeId node) {
         reachability.answered(node);
+    }
+
+    public static void report(Reachability reachability, NodeId node, StatusResponse status) {
+        reachability.tablets().heard(node, status);
     }
 
     public static void passWithoutAnswers(Reachability reachability, AtomicLong nanos, long millis) {

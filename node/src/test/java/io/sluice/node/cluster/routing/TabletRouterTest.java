@@ -25,6 +25,7 @@ import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
+import io.sluice.peer.v1.StatusResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,29 @@ final class TabletRouterTest {
                             ProposeFailure.class,
                             failure -> assertThat(failure.kind()).isEqualTo(ProposeFailure.Kind.CUT_OFF))
                     .withMessageContaining("reaches [n1]");
+        } finally {
+            timer.stop();
+        }
+    }
+
+    /** Otherwise it would answer that resources of later formats do not exist. */
+    @Test
+    void aNodeKnowsTheCatalogsFormatWhileItsOwnReplicaIsClosed() {
+        Leaderless closed = new Leaderless() {
+            @Override
+            public int format(TabletId tablet) {
+                return Format.FIRST;
+            }
+        };
+        Reachability reachability = new Reachability(MEMBERS, () -> 0);
+        StatusResponse.Builder status = StatusResponse.newBuilder();
+        status.addReplicasBuilder().setTablet(0).setFormat(Format.NEWEST);
+        StatusRounds.report(reachability, new NodeId("n2"), status.build());
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(closed, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+
+            assertThat(router.format(TabletId.CATALOG)).isEqualTo(Format.NEWEST);
         } finally {
             timer.stop();
         }
