@@ -93,8 +93,8 @@ final class DamagedReplicaTest {
                 if (place >= 0) {
                     altered += file.write(ByteBuffer.wrap(new byte[] {'!'}), place);
                 }
-            } catch (NoSuchFileException deletedByTheNode) {
-                continue;
+            } catch (NoSuchFileException e) {
+                // The node has deleted it meanwhile.
             }
         }
         return altered;
