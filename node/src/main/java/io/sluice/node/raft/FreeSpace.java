@@ -36,9 +36,9 @@ final class FreeSpace {
         return low;
     }
 
-    /** The other nodes whose disks are low, by their latest reports. */
-    Set<NodeId> lowPeers() {
-        return lowPeers;
+    /** Whether another node's disk is not low, by its latest report. */
+    boolean hasRoom(NodeId peer) {
+        return !lowPeers.contains(peer);
     }
 
     void heard(Set<NodeId> low) {

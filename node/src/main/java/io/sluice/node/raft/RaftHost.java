@@ -142,7 +142,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 this::newDuty,
                 space,
                 config.limits().standstillMax(),
-                led -> giveAway(led, node -> !space.lowPeers().contains(node)),
+                led -> giveAway(led, space::hasRoom),
                 (tablet, voters) -> fitness.stalled(tablet, voters),
                 parts.fatal());
     }
@@ -413,7 +413,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     public Optional<String> handOver() {
         CompletableFuture<?>[] offers = hosted.values().stream()
                 .filter(HostedTablet::leads)
-                .map(led -> offer(led, node -> !space.lowPeers().contains(node)))
+                .map(led -> offer(led, space::hasRoom))
                 .toArray(CompletableFuture<?>[]::new);
         try {
             CompletableFuture.allOf(offers).get(config.limits().closeMax().toMillis(), TimeUnit.MILLISECONDS);
