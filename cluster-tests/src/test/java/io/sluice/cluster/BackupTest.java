@@ -15,6 +15,7 @@ import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.ClustersInTurn;
+import io.sluice.cluster.harness.Directories;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedWrites;
@@ -23,12 +24,14 @@ import io.sluice.cluster.harness.S3Server;
 import io.sluice.cluster.harness.Topics;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
@@ -153,22 +156,19 @@ final class BackupTest {
 
     private static void damage(NodeProcess node, String suffix, String text) {
         // Compactions delete files meanwhile.
-        Awaitility.await().ignoreExceptions().until(() -> {
-            try (Stream<Path> files = Files.walk(node.dataDirectory())) {
-                for (Path file :
-                        files.filter(path -> path.toString().endsWith(suffix)).toList()) {
-                    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-                    if (content.contains(text)) {
-                        Files.writeString(
-                                file,
-                                content.replace(text, "M" + text.substring(1)),
-                                StandardCharsets.ISO_8859_1,
-                                StandardOpenOption.WRITE);
-                        return true;
-                    }
+        Awaitility.await().ignoreException(NoSuchFileException.class).until(() -> {
+            for (Path file : Directories.files(node.dataDirectory(), ".*" + Pattern.quote(suffix))) {
+                String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                if (content.contains(text)) {
+                    Files.writeString(
+                            file,
+                            content.replace(text, "M" + text.substring(1)),
+                            StandardCharsets.ISO_8859_1,
+                            StandardOpenOption.WRITE);
+                    return true;
                 }
-                return false;
             }
+            return false;
         });
     }
 

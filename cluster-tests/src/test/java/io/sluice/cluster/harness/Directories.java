@@ -1,14 +1,13 @@
 package io.sluice.cluster.harness;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Where clusters live: what an earlier run left behind must not be found by a new one. */
@@ -18,12 +17,18 @@ public final class Directories {
     /** The files below a directory whose names match. A running node may delete some meanwhile. */
     public static List<Path> files(Path directory, String names) {
         List<Path> found = new ArrayList<>();
-        for (File child : Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0])) {
-            if (child.isDirectory()) {
-                found.addAll(files(child.toPath(), names));
-            } else if (child.getName().matches(names)) {
-                found.add(child.toPath());
+        try (Stream<Path> children = Files.list(directory)) {
+            for (Path child : children.toList()) {
+                if (Files.isDirectory(child)) {
+                    found.addAll(files(child, names));
+                } else if (child.getFileName().toString().matches(names)) {
+                    found.add(child);
+                }
             }
+        } catch (NoSuchFileException deleted) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list " + directory, e);
         }
         return found;
     }
