@@ -16,6 +16,9 @@ final class Findings {
     /** Until all nodes have probed a bad one, the first that did looks partly connected itself. */
     static final long PARTLY_CONNECTED_MILLIS = 4_000;
 
+    /** After a start, the others' probes must time out and then get an answer from a cold JVM. */
+    private static final long START_MILLIS = 5_000;
+
     static final long RECOVERY_MILLIS = 5_000;
 
     /** For a stall that neither the probes nor the disk explain, so that nothing can show its end. */
@@ -39,6 +42,7 @@ final class Findings {
 
     private long connectedToMostMillis;
 
+    private long firstUpdateMillis = Long.MAX_VALUE;
     private long relapseEndMillis;
     private int relapseFactor = 1;
 
@@ -55,6 +59,7 @@ final class Findings {
 
     void update(long nowMillis, Optional<Finding> seenOfNetwork, Optional<Finding> seenOfDisk) {
         disk = seenOfDisk;
+        firstUpdateMillis = Math.min(firstUpdateMillis, nowMillis);
         if (seenOfNetwork.isEmpty()) {
             connectedMillis = nowMillis;
         }
@@ -76,6 +81,9 @@ final class Findings {
     }
 
     private boolean counts(long nowMillis, Finding seen) {
+        if (!stalled && nowMillis - firstUpdateMillis < START_MILLIS) {
+            return false;
+        }
         boolean isKnown = network.filter(known -> !known.severity().isMilderThan(seen.severity()))
                 .isPresent();
         return isKnown
