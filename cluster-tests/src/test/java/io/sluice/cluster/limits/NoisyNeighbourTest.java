@@ -43,6 +43,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Limits and quotas on three nodes with small disks, while nodes are killed. */
 @Tag("faults")
@@ -141,6 +142,7 @@ final class NoisyNeighbourTest {
     }
 
     @Test
+    @Timeout(900) // 40,000 commits, one after the other
     void aTopicLosesNothingForAQueueThatIsOftenFull() throws Exception {
         SluiceClient client = clientOf("444444444444");
         String topic = client.topics().createTopic("events");
