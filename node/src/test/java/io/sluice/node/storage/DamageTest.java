@@ -1,10 +1,12 @@
 package io.sluice.node.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.node.model.Bytes;
 import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.storage.file.RocksFiles;
+import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
 import io.sluice.node.storage.rocks.StoreConfig;
 import io.sluice.node.storage.segment.PayloadRows;
@@ -13,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -23,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One altered bit in any kind of file is found, in a checkpoint and by the scrub. */
+/** One altered bit in any kind of file is found, in a checkpoint, by the scrub and by a read. */
 final class DamageTest {
     @TempDir
     private Path root;
@@ -85,6 +89,39 @@ final class DamageTest {
                             .flatMap(day ->
                                     store.scrubRocksFiles(System.nanoTime() + TimeUnit.DAYS.toNanos(day)).stream()))
                     .containsOnly(file);
+        }
+    }
+
+    /** There are so many packs that the first block of their table file holds none of their indexes. */
+    @Test
+    void aReadOfPacksFindsDamageInTheirTableFile() throws IOException {
+        try (RocksStore store = RocksStore.open(engine, root, Samples.ALL)) {
+            PayloadRows.change(
+                    store,
+                    tx -> LongStream.range(0, 40_000)
+                            .forEach(number ->
+                                    tx.insert(Samples.LARGE, Samples.key(1, number), new Samples.Row(number, 0))));
+        }
+        Path file = StoreFiles.list(root).stream()
+                .filter(RocksFiles::isTable)
+                .max(Comparator.comparingLong(table -> table.toFile().length()))
+                .orElseThrow();
+        for (int at = 0; at < 40; at++) {
+            flip(file, at);
+            assertThatThrownBy(this::readAllRows, "byte %d", at).matches(StoreFailure::isDamage, "is damage");
+            flip(file, at);
+        }
+        assertThat(readAllRows()).hasSize(40_000);
+    }
+
+    private List<Samples.Row> readAllRows() {
+        try (StoreEngine withEmptyCache = new StoreEngine(StoreConfig.defaults());
+                RocksStore store = RocksStore.open(withEmptyCache, root, Samples.ALL)) {
+            return store.read(view -> {
+                List<Samples.Row> rows = new ArrayList<>();
+                view.scan(Samples.LARGE, Samples.key(1, 0), Samples.key(2, 0), (key, row) -> rows.add(row));
+                return rows;
+            });
         }
     }
 

@@ -28,10 +28,7 @@ public record Pack(PackKeys keys, List<ByteString> rows) {
     /** Bytes of rows at which a pack is full: 32 KiB. Reading one row reads the whole pack. */
     static final int ROW_BYTES_FULL = 32 << 10;
 
-    /**
-     * Bytes of the CRC-32C after the record. It uses the processor's instruction, which RocksDB's checksum of blobs
-     * does not.
-     */
+    /** Bytes of the CRC-32C after the record. */
     private static final int SUM_BYTES = Integer.BYTES;
 
     /**

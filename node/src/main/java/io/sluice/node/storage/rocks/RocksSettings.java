@@ -274,11 +274,12 @@ public final class RocksSettings {
     }
 
     /**
-     * Adapts options for reading a pack. A pack has its own checksum and, as a blob, is never in the block cache. The
-     * block that refers to it is cached, because it also refers to hundreds of other packs that are read next.
+     * Adapts options for reading a pack. As a blob, it is never in the block cache. The block that refers to it is
+     * cached, because it also refers to hundreds of other packs that are read next. RocksDB's checksums must stay on,
+     * although a pack has its own: they also cover that block, which later reads take from the cache unchecked.
      */
     public static ReadOptions packReads(ReadOptions reads) {
-        return reads.setVerifyChecksums(false).setFillCache(true);
+        return reads.setFillCache(true);
     }
 
     /** The flush is complete when the call returns, because the Raft log may then delete the flushed entries. */
