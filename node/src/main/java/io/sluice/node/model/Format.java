@@ -134,8 +134,11 @@ public final class Format {
     /** The pipe of a queue can have a filter. */
     public static final int QUEUE_FILTERS = FIFTEENTH;
 
+    /** Adds the features below. */
+    public static final int SIXTEENTH = 16;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = FIFTEENTH;
+    public static final int NEWEST = SIXTEENTH;
 
     private Format() {}
 
