@@ -440,6 +440,7 @@ logging:
   # Minimum level of the node's own log lines: trace, debug, info, warn or error. Libraries log from warn on.
   level: info
 
-  # What happens to an audit line when standard output takes no more lines and 2 MB of them wait. drop: it is dropped
-  # and counted, as ordinary lines are. exit: the node ends with status 70, and so serves no further calls.
-  auditOverflow: drop
+  # What happens while standard output takes no audit lines. refuse: the node refuses administrative calls; sends,
+  # receives and deletes go on. exit: it also ends with status 70 if a line finds no room. drop: all calls go on, and
+  # the lines beyond 2 MB are dropped and counted.
+  auditOverflow: refuse

@@ -109,10 +109,10 @@ groups:
           runbook: deploy/runbooks/SluiceSlowLog.md
 
       - alert: SluiceLogDropped
-        expr: increase(sluice_log_dropped_lines_total{job="sluice"}[5m]) > 0
+        expr: increase(sluice_log_dropped_lines_total{job="sluice"}[5m]) > 0 or sluice_log_stalled{job="sluice"} == 1
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} drops {{ $labels.kind }} log lines, because its output is not read"
+          summary: "{{ $labels.node }} cannot write its log, because its output is not read"
           runbook: deploy/runbooks/SluiceLogDropped.md
 
       - alert: SluiceBackPressure

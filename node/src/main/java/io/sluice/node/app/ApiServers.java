@@ -28,6 +28,7 @@ import io.sluice.node.edge.admin.RoleEndpoint;
 import io.sluice.node.edge.admin.TierEndpoint;
 import io.sluice.node.edge.bucket.BucketRoute;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
@@ -99,7 +100,8 @@ final class ApiServers {
             ReplicationServices.Running running,
             MeterRegistry meters,
             ShutdownSequence shutdown,
-            HttpApiServer http)
+            HttpApiServer http,
+            AuditLog.Gate audit)
             throws StartException {
         EdgeConfig edge = NodeSettings.edge(config, http.bindAddresses(), ConnectionBudget.ofProcess());
         AwsModels models = new AwsModels();
@@ -113,7 +115,7 @@ final class ApiServers {
                 NodeSettings.scopes(config.tls()),
                 http.preparation().holdBack(access.callers()));
         Executor readers = readers(shutdown); // stops after the timer, which gives it work
-        ServiceParts parts = parts(edge, running, callers, callIds(running, random, tasks), timer(shutdown));
+        ServiceParts parts = parts(edge, running, callers, callIds(running, random, tasks), timer(shutdown), audit);
         MemoryMeters.register(running.memory(), meters);
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
         http.metricsAccess().use(access.callers(), edge.account());
@@ -166,7 +168,8 @@ final class ApiServers {
             ReplicationServices.Running running,
             Authenticator callers,
             CallIds ids,
-            ScheduledThreadPoolExecutor timer) {
+            ScheduledThreadPoolExecutor timer,
+            AuditLog.Gate audit) {
         return new ServiceParts(
                 running.router(),
                 edge.region(),
@@ -177,7 +180,8 @@ final class ApiServers {
                 timer,
                 running.clock()::millis,
                 running.memory(),
-                running.cipher());
+                running.cipher(),
+                audit);
     }
 
     private static OverviewEndpoint overview(
@@ -249,7 +253,8 @@ final class ApiServers {
                 parts.timer(),
                 parts.clockMillis(),
                 parts.memory(),
-                running.cipher()));
+                running.cipher(),
+                parts.audit()));
     }
 
     /**
@@ -373,7 +378,10 @@ final class ApiServers {
             ShutdownSequence shutdown) {
         ExecutorService executor = adminExecutor(shutdown);
         AdminBinder binder = new AdminBinder(
-                parts.callers(), parts.times(), access.developmentCaller().account());
+                parts.callers(),
+                parts.audit(),
+                parts.times(),
+                access.developmentCaller().account());
         AccessKeyOperations keys =
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
         List<String> issuers = config.access().issuerNames();

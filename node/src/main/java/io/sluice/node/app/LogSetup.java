@@ -73,6 +73,12 @@ final class LogSetup {
         });
     }
 
+    static AuditLog.Gate auditGate(LoggingSettings settings, LogBuffer buffer) {
+        return settings.auditOverflow() == LoggingSettings.AuditOverflow.DROP
+                ? AuditLog.Gate.OPEN
+                : () -> !buffer.isStalled();
+    }
+
     private static BufferAppender appender(
             LoggerContext context, LogBuffer buffer, LogBuffer.Kind kind, LoggingSettings.Format format, String line) {
         BufferAppender appender = new BufferAppender(

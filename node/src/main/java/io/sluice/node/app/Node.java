@@ -1,7 +1,6 @@
 package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.node.app.config.AccessSettings;
@@ -10,6 +9,7 @@ import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.app.config.WatchedConfig;
+import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.meters.Histograms;
 import io.sluice.node.app.meters.ProcessMeters;
 import io.sluice.node.app.recovery.Recovery;
@@ -35,6 +35,7 @@ import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.encryption.NodeKeys;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.catalog.EncryptionKeys;
@@ -71,7 +72,7 @@ final class Node {
     private final FormerMembers formerMembers;
     private final String version;
     private final Fatal fatal;
-    private final MeterBinder logMeters;
+    private final LogBuffer log;
     private final Clock clock;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Readiness readiness = new Readiness();
@@ -88,23 +89,17 @@ final class Node {
 
     /**
      * @param fatal ends the process; passed to the components that can detect a broken invariant
-     * @param logMeters the meters of the log, which belongs to the process
+     * @param log belongs to the process
      * @param clock this node's part in the cluster's time
      */
-    Node(
-            NodeConfig config,
-            Optional<Path> configFile,
-            String version,
-            Fatal fatal,
-            MeterBinder logMeters,
-            Clock clock) {
+    Node(NodeConfig config, Optional<Path> configFile, String version, Fatal fatal, LogBuffer log, Clock clock) {
         this.config = config;
         this.watchedConfig = new WatchedConfig(new ConfigLoader(System.getenv()), configFile, config);
         this.members = NodeSettings.members(config);
         this.formerMembers = new FormerMembers(configFile, members);
         this.version = version;
         this.fatal = fatal;
-        this.logMeters = logMeters;
+        this.log = log;
         this.clock = clock;
         this.warmUp = new WarmUp(config.warmUpMax(), System::nanoTime);
     }
@@ -165,7 +160,9 @@ final class Node {
         addListedMembers(running);
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
         reportReadiness(running);
-        EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
+        AuditLog.Gate audit = LogSetup.auditGate(config.logging(), log);
+        EdgeServer edge =
+                ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http, audit);
         boolean founding = !restarted && members.peer().incarnation().isEmpty();
         warmUp(new ReportedClusterState(running.serving(), founding), edge);
         shutdown.add("hand-over", () -> handOver(running, edge));
@@ -178,7 +175,7 @@ final class Node {
         Gauge.builder("sluice.node.ready", readiness, answer -> answer.reasons().isEmpty() ? 1 : 0)
                 .description("1 while the node is ready for work; /readyz tells why it is not")
                 .register(registry);
-        logMeters.bindTo(registry);
+        log.bindTo(registry);
         ProcessMeters meters = new ProcessMeters(registry, dataDir.path(), version);
         shutdown.add("meters", meters::close);
     }
@@ -235,7 +232,7 @@ final class Node {
     }
 
     private void warmUp(ReportedClusterState state, EdgeServer edge) {
-        ScratchLoad load = new ScratchLoad(config, ScratchNode::new);
+        ScratchLoad load = new ScratchLoad(config, (scratch, failed) -> new ScratchNode(scratch, log, failed));
         shutdown.add("warm-up", load::close);
         readiness.require(warmUp::obstacle);
         warmUp.start(load, state, ready -> {
@@ -419,11 +416,11 @@ final class Node {
         private final Node node;
         private final Consumer<String> failed;
 
-        ScratchNode(NodeConfig config, Consumer<String> failed) {
+        ScratchNode(NodeConfig config, LogBuffer log, Consumer<String> failed) {
             this.failed = failed;
             Fatal fatal = new Fatal(
                     line -> {}, code -> failed.accept("a scratch node has failed; logging.level debug shows why"));
-            this.node = new Node(config, Optional.empty(), "scratch", fatal, registry -> {}, Clock.systemUTC());
+            this.node = new Node(config, Optional.empty(), "scratch", fatal, log, Clock.systemUTC());
         }
 
         @Override

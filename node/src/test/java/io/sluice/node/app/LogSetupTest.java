@@ -20,6 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -104,6 +106,18 @@ class LogSetupTest {
 
         flood(AuditLog.LOGGER);
         assertThat(ends).singleElement().asString().contains("logging.auditOverflow", "exit 70");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStalledReaderStopsAdministrativeCallsUnlessTheirLinesMayBeDropped(AuditOverflow overflow) {
+        LoggingSettings settings = new LoggingSettings(Format.TEXT, Level.INFO, overflow);
+        AuditLog.Gate gate = LogSetup.auditGate(settings, buffer);
+        assertThat(gate.isOpen()).isTrue();
+
+        buffer.add(LogBuffer.Kind.AUDIT, new byte[2 << 20]);
+
+        assertThat(gate.isOpen()).isEqualTo(overflow == AuditOverflow.DROP);
     }
 
     private void start(Format format, Level level, AuditOverflow auditOverflow) {

@@ -1,6 +1,7 @@
 package io.sluice.node.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.ManagedChannel;
@@ -23,8 +24,10 @@ import io.sluice.api.v1.DrainNodeRequest;
 import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListQueuesRequest;
 import io.sluice.api.v1.ListTabletsRequest;
+import io.sluice.api.v1.PurgeQueueRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.ReplicaVerdict;
+import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -59,6 +62,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +71,7 @@ import org.junit.jupiter.api.function.Executable;
 final class EdgeServerTest {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final AtomicBoolean auditWrites = new AtomicBoolean(true);
     private final EdgeServer server = server();
     private ManagedChannel channel =
             NettyChannelBuilder.forAddress("127.0.0.1", 1).usePlaintext().build();
@@ -88,13 +93,14 @@ final class EdgeServerTest {
                 timer,
                 () -> 0,
                 MemoryBudget.ofHeap(),
-                new PayloadCipher()));
+                new PayloadCipher(),
+                auditWrites::get));
         AccessKeyOperations keys =
                 new AccessKeyOperations(TestRouters.empty(), ids, SecretSeal.none(), new SecureRandom());
         AdminEndpoint admin = new AdminEndpoint(
                 new OneNode(),
                 ids,
-                new AdminBinder(callers, config.times(), "000000000000"),
+                new AdminBinder(callers, auditWrites::get, config.times(), "000000000000"),
                 AccessMode.DEVELOPMENT,
                 keys);
         return new EdgeServer(
@@ -182,6 +188,27 @@ final class EdgeServerTest {
                 .isEqualTo(1);
         assertThat(meters.timer("sluice.api.latency", "operation", "ListQueues").count())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void withoutItsAuditLogItRefusesOnlyAdministrativeCalls() {
+        var queues = QueueServiceGrpc.newBlockingStub(channel);
+        var admin = AdminServiceGrpc.newBlockingStub(channel);
+        auditWrites.set(false);
+
+        assertThatThrownBy(() -> queues.purgeQueue(
+                        PurgeQueueRequest.newBuilder().setQueueUrl("missing").build()))
+                .hasMessageContainingAll("UNAVAILABLE", "audit log");
+        assertThatThrownBy(() -> admin.addTablets(
+                        AddTabletsRequest.newBuilder().setCount(2).build()))
+                .hasMessageContainingAll("UNAVAILABLE", "audit log");
+        assertThat(admin.listNodes(ListNodesRequest.getDefaultInstance()).getClusterId())
+                .isEqualTo("c1");
+        assertThat(code(() -> queues.sendMessage(SendMessageRequest.newBuilder()
+                        .setQueueUrl("missing")
+                        .setMessageBody("text")
+                        .build())))
+                .isEqualTo(Status.Code.NOT_FOUND);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.edge.encryption.PayloadCipher;
@@ -88,7 +89,8 @@ final class PipeNode {
                 process.timer(),
                 () -> cluster.tasks.nowMillis() + cluster.clockAheadMillis,
                 new MemoryBudget(256 << 20),
-                new PayloadCipher());
+                new PayloadCipher(),
+                AuditLog.Gate.OPEN);
         QueueEndpoint queues = queues(id, parts);
         StreamEndpoint streams = new StreamEndpoint(parts, replicas(cluster, index), meters);
         Remotes remotes = remotes(outside.http(), queues, parts);
@@ -153,7 +155,8 @@ final class PipeNode {
                 parts.timer(),
                 parts.clockMillis(),
                 parts.memory(),
-                parts.cipher()));
+                parts.cipher(),
+                AuditLog.Gate.OPEN));
     }
 
     private LocalShards replicas(SimulatedRouter cluster, int index) {

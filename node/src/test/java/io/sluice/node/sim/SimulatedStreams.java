@@ -16,6 +16,7 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.EventCalls;
 import io.sluice.node.edge.call.EventSource;
@@ -76,7 +77,8 @@ final class SimulatedStreams {
                 new ScheduledThreadPoolExecutor(0),
                 router.tasks::nowMillis,
                 MemoryBudget.ofHeap(),
-                new PayloadCipher());
+                new PayloadCipher(),
+                AuditLog.Gate.OPEN);
         api = new StreamEndpoint(parts, local, new SimpleMeterRegistry()).bindService();
     }
 

@@ -17,13 +17,14 @@ public record LoggingSettings(Format format, Level level, AuditOverflow auditOve
         ERROR
     }
 
-    /** What a node does with an audit line that the output does not take. */
+    /** What a node does while the output takes no audit lines. */
     public enum AuditOverflow {
+        REFUSE,
         DROP,
         EXIT
     }
 
     static LoggingSettings defaults() {
-        return new LoggingSettings(Format.TEXT, Level.INFO, AuditOverflow.DROP);
+        return new LoggingSettings(Format.TEXT, Level.INFO, AuditOverflow.REFUSE);
     }
 }

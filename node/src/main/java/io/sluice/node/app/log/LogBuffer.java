@@ -2,27 +2,35 @@ package io.sluice.node.app.log;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Holds log lines for the one thread that writes them, so that no other thread waits for the program that reads the
- * output. A line that finds no room, or that the output refuses, is dropped and counted. Logback's own asynchronous
- * appender has a bound in lines only, and counts nothing. Thread-safe.
+ * output. A line that the output refuses is written again; one that finds no room is dropped and counted. Logback's
+ * own asynchronous appender has a bound in lines only, and counts nothing. Thread-safe.
  */
 public final class LogBuffer implements MeterBinder, AutoCloseable {
     /** For each kind of line; several thousand lines. */
     static final int BYTES_MAX = 2 << 20;
+
+    /** The output has stalled when a line has waited for so long. */
+    static final Duration STALL = Duration.ofSeconds(5);
+
+    private static final long RETRY_MILLIS = 500;
 
     /** How long the end of the process waits for the buffered lines, and then for its last one. */
     private static final long FLUSH_MILLIS = 2_000;
@@ -32,6 +40,7 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogBuffer.class);
 
     private final OutputStream out;
+    private final LongSupplier nanoClock;
     private final Account ordinary = new Account();
     private final Account audit = new Account();
 
@@ -48,7 +57,7 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Line(Kind kind, byte[] bytes) {}
+    private record Line(Kind kind, byte[] bytes, long addedNanos) {}
 
     /** The counts of one kind, guarded by the buffer's lock. */
     private static final class Account {
@@ -57,13 +66,18 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
         private long reported;
     }
 
-    private LogBuffer(OutputStream out) {
+    private LogBuffer(OutputStream out, LongSupplier nanoClock) {
         this.out = out;
+        this.nanoClock = nanoClock;
     }
 
     /** Starts the thread that writes to {@code out}. */
     public static LogBuffer writingTo(OutputStream out) {
-        LogBuffer buffer = new LogBuffer(out);
+        return writingTo(out, System::nanoTime);
+    }
+
+    static LogBuffer writingTo(OutputStream out, LongSupplier nanoClock) {
+        LogBuffer buffer = new LogBuffer(out, nanoClock);
         startDaemon("log-writer", buffer::writeLines);
         return buffer;
     }
@@ -75,9 +89,18 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
 
     /** Adds a line with its line ending. Never waits for the output. */
     public void add(Kind kind, byte[] bytes) {
-        if (!offer(new Line(kind, bytes))) {
+        if (!offer(new Line(kind, bytes, nanoClock.getAsLong()))) {
             drop(kind);
         }
+    }
+
+    /**
+     * Whether a line has waited for {@link #STALL}, or audit lines fill half of their room. The other half is for the
+     * calls that have begun.
+     */
+    public synchronized boolean isStalled() {
+        return audit.bufferedBytes > BYTES_MAX / 2
+                || (!lines.isEmpty() && nanoClock.getAsLong() - first().addedNanos >= STALL.toNanos());
     }
 
     /** Waits until the output has taken all lines, but not for a reader that has stalled. */
@@ -108,6 +131,9 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        Gauge.builder("sluice.log.stalled", this, buffer -> buffer.isStalled() ? 1 : 0)
+                .description("1 while standard output takes no lines; administrative calls are then refused")
+                .register(registry);
         for (Kind kind : Kind.values()) {
             FunctionCounter.builder("sluice.log.dropped.lines", this, buffer -> buffer.dropped(kind))
                     .tag("kind", kind.name().toLowerCase(Locale.ROOT))
@@ -149,8 +175,11 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
     private void writeLines() {
         try {
             while (awaitLine()) {
-                write(first());
-                removeFirst();
+                if (write(first())) {
+                    removeFirst();
+                } else if (!awaitRetry()) {
+                    return;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -168,13 +197,22 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
         return lines.element();
     }
 
-    private void write(Line line) {
+    /** Returns false if the buffer is closed. */
+    private boolean awaitRetry() throws InterruptedException {
+        Thread.sleep(RETRY_MILLIS);
+        synchronized (this) {
+            return !closed;
+        }
+    }
+
+    private boolean write(Line line) {
         try {
             out.write(line.bytes);
             out.flush();
             reportDropsIfCaughtUp();
+            return true;
         } catch (IOException refused) {
-            drop(line.kind);
+            return false;
         }
     }
 

@@ -8,6 +8,7 @@ import io.sluice.node.edge.call.Access;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.ErrorShape;
@@ -26,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Binds administrative operations, each of which needs the permission {@code sluice:NAME}. */
-public record AdminBinder(Authenticator callers, CallDeadlines times, String clusterAccount) {
+public record AdminBinder(Authenticator callers, AuditLog.Gate audit, CallDeadlines times, String clusterAccount) {
     /** Later steps of a backup and of a status, which keys that list their actions one by one cannot know. */
     private static final Map<String, String> PERMITTED_AS = Map.of(
             "VerifySnapshot",
@@ -59,7 +60,12 @@ public record AdminBinder(Authenticator callers, CallDeadlines times, String clu
         service.addMethod(
                 method,
                 new UnaryCalls<>(
-                        callers, action, request -> times.deadlineNanos(), tablet -> Optional.empty(), refusing));
+                        callers,
+                        audit,
+                        action,
+                        request -> times.deadlineNanos(),
+                        tablet -> Optional.empty(),
+                        refusing));
     }
 
     <Q, R> void blocking(

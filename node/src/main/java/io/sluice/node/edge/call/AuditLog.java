@@ -44,7 +44,21 @@ public final class AuditLog {
 
     private static final Pattern CLAIMED_KEY = Pattern.compile("(?:Bearer |Credential=)([\\w-]{1,128})(?:[:/]|%2F)");
 
+    static final ApiError STALLED = new ApiError(
+            ErrorShape.SERVICE_UNAVAILABLE,
+            "This node cannot write its audit log, so it changes no resource and no setting. Call another node, or"
+                    + " repair the program that reads this node's output.");
+
     private AuditLog() {}
+
+    /** Tells whether administrative calls may begin. Thread-safe, and never blocks. */
+    @FunctionalInterface
+    public interface Gate {
+        Gate OPEN = () -> true;
+
+        /** False while their lines cannot be written. */
+        boolean isOpen();
+    }
 
     static boolean isAdministrative(Action action) {
         return !ROUTINE.matcher(action.name()).matches();

@@ -26,6 +26,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
             Metadata.Key.of("sluice-leader", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Authenticator callers;
+    private final AuditLog.Gate audit;
     private final Action action;
     private final boolean administrative;
     private final ToLongFunction<Q> deadlineNanos;
@@ -42,11 +43,13 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
      */
     public UnaryCalls(
             Authenticator callers,
+            AuditLog.Gate audit,
             Action action,
             ToLongFunction<Q> deadlineNanos,
             LeaderAddresses leaders,
             Operation<Q, R> operation) {
         this.callers = callers;
+        this.audit = audit;
         this.action = action;
         this.administrative = AuditLog.isAdministrative(action);
         this.deadlineNanos = deadlineNanos;
@@ -81,6 +84,9 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
     }
 
     private Begun<R> begin(Q request, ApiCall begun) {
+        if (administrative && !audit.isOpen()) {
+            return new Begun<>(begun, ApiFailure.future(AuditLog.STALLED));
+        }
         CompletableFuture<R> reply = execute(request, begun);
         if (administrative || !begun.caller().identity().trusted()) {
             var unused = reply.whenComplete(

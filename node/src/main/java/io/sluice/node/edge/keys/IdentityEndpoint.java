@@ -12,6 +12,7 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.edge.resource.ServiceEndpoint;
@@ -35,6 +36,7 @@ public record IdentityEndpoint(ServiceParts parts, Optional<RoleLogin> login) im
                         IdentityServiceGrpc.getAssumeRoleWithWebIdentityMethod(),
                         new UnaryCalls<>(
                                 this::anybody,
+                                AuditLog.Gate.OPEN, // a log-in changes nothing, and senders need it
                                 Action.ASSUME_ROLE,
                                 request -> parts.times().deadlineNanos(),
                                 tablet -> Optional.empty(),

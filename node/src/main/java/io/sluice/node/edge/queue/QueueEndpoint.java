@@ -12,6 +12,7 @@ import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -54,6 +55,7 @@ import java.util.function.Supplier;
 /** Serves {@code QueueService}: the unary operations of AWS, our own, and {@code Consume}. Never blocks. */
 public final class QueueEndpoint implements ServiceEndpoint {
     private final Authenticator callers;
+    private final AuditLog.Gate audit;
     private final String region;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
@@ -99,7 +101,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
             ScheduledExecutorService timer,
             LongSupplier clockMillis,
             MemoryBudget memory,
-            PayloadCipher cipher) {}
+            PayloadCipher cipher,
+            AuditLog.Gate audit) {}
 
     public QueueEndpoint(Parts parts) {
         ResourceAuthorizer authorizer = new ResourceAuthorizer(
@@ -111,6 +114,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
         MessageView.Maker views = new MessageView.Maker(
                 parts.receipts(), digests, parts.addresses(), routing.messageIds(), parts.cipher());
         this.callers = parts.callers();
+        this.audit = parts.audit();
         this.receipts = parts.receipts();
         this.region = parts.addresses().region();
         this.times = parts.times();
@@ -163,7 +167,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {
         ServiceBinder service = new ServiceBinder(
-                QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE, region, callers, times, leaders);
+                QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE, region, callers, audit, times, leaders);
         service.unary(QueueServiceGrpc.getCreateQueueMethod(), lifecycle::create);
         service.unary(QueueServiceGrpc.getDeleteQueueMethod(), lifecycle::delete);
         service.unary(QueueServiceGrpc.getPurgeQueueMethod(), lifecycle::purge);

@@ -5,6 +5,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.EventCalls;
@@ -20,6 +21,7 @@ public final class ServiceBinder {
     private final ResourceKind kind;
     private final String region;
     private final Authenticator callers;
+    private final AuditLog.Gate audit;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
 
@@ -28,12 +30,14 @@ public final class ServiceBinder {
             ResourceKind kind,
             String region,
             Authenticator callers,
+            AuditLog.Gate audit,
             CallDeadlines times,
             LeaderAddresses leaders) {
         this.service = ServerServiceDefinition.builder(descriptor);
         this.kind = kind;
         this.region = region;
         this.callers = callers;
+        this.audit = audit;
         this.times = times;
         this.leaders = leaders;
     }
@@ -47,7 +51,8 @@ public final class ServiceBinder {
             MethodDescriptor<Q, R> method, ToLongFunction<Q> deadlineNanos, UnaryCalls.Operation<Q, R> operation) {
         Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
         service.addMethod(
-                method, new UnaryCalls<>(callers, action, deadlineNanos, leaders, new RegionHint<>(operation, region)));
+                method,
+                new UnaryCalls<>(callers, audit, action, deadlineNanos, leaders, new RegionHint<>(operation, region)));
     }
 
     /** Binds a method with one request and many responses. */
@@ -59,6 +64,7 @@ public final class ServiceBinder {
                         callers,
                         new UnaryCalls<>(
                                 callers,
+                                audit,
                                 action,
                                 request -> times.deadlineNanos(),
                                 leaders,

@@ -5,6 +5,7 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -30,13 +31,15 @@ public record ServiceParts(
         ScheduledExecutorService timer,
         LongSupplier clockMillis,
         MemoryBudget memory,
-        PayloadCipher cipher) {
+        PayloadCipher cipher,
+        AuditLog.Gate audit) {
     public ServiceBinder binder(ServiceDescriptor service, ResourceKind kind) {
         return new ServiceBinder(
                 service,
                 kind,
                 region,
                 callers,
+                audit,
                 times,
                 tablet -> router.leaderOf(tablet).map(grpcAddresses));
     }
@@ -49,6 +52,7 @@ public record ServiceParts(
     public <Q, R> UnaryCalls<Q, R> local(Action action, BiFunction<ApiCall, Q, R> operation) {
         return new UnaryCalls<>(
                 callers,
+                audit,
                 action,
                 request -> times.deadlineNanos(),
                 tablet -> Optional.empty(),

@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.app.log.LogBuffer.Kind;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogBufferTest {
     private final StalledOutput out = new StalledOutput();
-    private final LogBuffer buffer = LogBuffer.writingTo(out);
+    private final AtomicLong nanos = new AtomicLong();
+    private final LogBuffer buffer = LogBuffer.writingTo(out, nanos::get);
     private final MeterRegistry meters = new SimpleMeterRegistry();
 
     @AfterEach
@@ -57,17 +60,45 @@ class LogBufferTest {
     }
 
     @Test
-    void aLineThatTheOutputRefusesCountsAsDropped() throws IOException {
-        OutputStream closedPipe = OutputStream.nullOutputStream();
-        closedPipe.close();
-        List<Kind> dropped = new CopyOnWriteArrayList<>();
-        try (LogBuffer refused = LogBuffer.writingTo(closedPipe)) {
-            refused.onDrop(dropped::add);
+    void aLineThatTheOutputRefusesIsWrittenWhenItHasRoomAgain() {
+        out.resume();
+        AtomicInteger writes = new AtomicInteger();
+        OutputStream fullAtFirst = new FilterOutputStream(out) {
+            @Override
+            public void write(byte[] bytes) throws IOException {
+                if (writes.incrementAndGet() == 1) {
+                    throw new IOException("No space left on device");
+                }
+                super.write(bytes);
+            }
+        };
+        try (LogBuffer refused = LogBuffer.writingTo(fullAtFirst)) {
+            refused.add(Kind.AUDIT, line("kept"));
 
-            refused.add(Kind.AUDIT, line("lost"));
-
-            await().untilAsserted(() -> assertThat(dropped).containsExactly(Kind.AUDIT));
+            await().untilAsserted(() -> assertThat(out.lines()).containsExactly("kept"));
         }
+    }
+
+    @Test
+    void theOutputHasStalledWhileALineHasWaitedTooLong() {
+        buffer.add(Kind.ORDINARY, line("waits"));
+        nanos.set(LogBuffer.STALL.toNanos() - 1);
+        assertThat(buffer.isStalled()).isFalse();
+
+        nanos.incrementAndGet();
+        assertThat(buffer.isStalled()).isTrue();
+
+        out.resume();
+        await().until(() -> !buffer.isStalled());
+    }
+
+    @Test
+    void theOutputHasStalledLongBeforeAnAuditLineFindsNoRoom() {
+        buffer.add(Kind.AUDIT, line("a".repeat(LogBuffer.BYTES_MAX / 2 - 1)));
+        assertThat(buffer.isStalled()).isFalse();
+
+        buffer.add(Kind.AUDIT, line(""));
+        assertThat(buffer.isStalled()).isTrue();
     }
 
     @Test

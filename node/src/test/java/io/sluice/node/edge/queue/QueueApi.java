@@ -17,6 +17,7 @@ import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -85,7 +86,8 @@ public final class QueueApi implements AutoCloseable {
                 timer,
                 () -> NOW_MILLIS,
                 MemoryBudget.ofHeap(),
-                new PayloadCipher()));
+                new PayloadCipher(),
+                AuditLog.Gate.OPEN));
         String name = InProcessServerBuilder.generateName();
         try {
             server = InProcessServerBuilder.forName(name)

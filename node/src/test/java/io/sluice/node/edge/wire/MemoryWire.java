@@ -6,6 +6,7 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -62,7 +63,8 @@ public final class MemoryWire implements AutoCloseable {
                 timer,
                 System::currentTimeMillis,
                 MemoryBudget.ofHeap(),
-                new PayloadCipher()));
+                new PayloadCipher(),
+                AuditLog.Gate.OPEN));
         List<WireEndpoint.Served> services = new ArrayList<>();
         services.add(new WireEndpoint.Served(Models.sqs(), queues.bindService()));
         services.addAll(more);
