@@ -137,6 +137,9 @@ public final class Format {
     /** Adds the features below. */
     public static final int SIXTEENTH = 16;
 
+    /** The run of a recurring schedule waits while its queue is full, instead of being skipped. */
+    public static final int WAITING_RUNS = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

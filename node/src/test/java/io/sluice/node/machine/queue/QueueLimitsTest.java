@@ -163,8 +163,10 @@ final class QueueLimitsTest {
         assertThat(size(OTHER).messages()).isEqualTo(2);
     }
 
-    @Test
-    void schedulesCountAndOnlyRecurringRunsAreSkipped() {
+    @ParameterizedTest
+    @ValueSource(ints = {Format.FIFTEENTH, Format.WAITING_RUNS})
+    void schedulesCountAndARecurringRunWaitsForRoom(int format) {
+        machine = Machines.create(PayloadFilter.Maker.UNSEALED, format);
         create(QUEUE, false, "MaximumMessages", "2");
         Recurrence eachMinute =
                 new Recurrence("", "", 60_000, OptionalLong.empty(), OptionalLong.empty(), Recurrence.Missed.RUN_ONCE);
@@ -185,6 +187,17 @@ final class QueueLimitsTest {
         assertThat(size(QUEUE).bytes())
                 .as("the schedule, two of its runs, and the single one")
                 .isEqualTo(3 * 300 + 200);
+
+        long thirdRunMillis = nowMillis;
+        nowMillis += 1_000;
+        apply(new QueueCommand.Purge(QUEUE, false));
+        Reply ran = apply(new ScheduleCommand.Run(
+                QUEUE,
+                nowMillis,
+                List.of(new ScheduleCommand.Following(1, thirdRunMillis, OptionalLong.of(thirdRunMillis + 60_000)))));
+        assertThat(ran)
+                .as("earlier formats have skipped it")
+                .isEqualTo(new QueueReply.Ran(format == Format.WAITING_RUNS ? 1 : 0));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
 import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.work.CleanupBudget;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Recurrence;
@@ -35,6 +36,9 @@ import java.util.TreeMap;
 public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, Reply> {
     /** What the duplicate of a scheduled message is told. No message has this sequence. */
     private static final long NO_SEQUENCE = 0;
+
+    /** How often the leader tries runs that wait for room in their queue. */
+    private static final long ROOM_CHECK_MILLIS = 1_000;
 
     @Override
     public Reply schedule(ScheduleCommand.Schedule command, ApplyContext context) {
@@ -186,10 +190,13 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         command.following().forEach(one -> following.put(one.schedule(), one));
         boolean full = SizeLimits.isFullOfMessages(ledger.get(), context);
         ScheduledSends sends = new ScheduledSends(ledger.get(), context);
-        Run run = new Run(book, sends, full, context.cleanup(), Math.min(command.asOfMillis(), context.nowMillis()));
+        Run run = new Run(book, sends, full, context, Math.min(command.asOfMillis(), context.nowMillis()));
         due.forEach(id -> run.take(id, following));
         sends.close();
         book.close(context);
+        if (run.waitsForRoom && run.taken == 0) {
+            context.scheduled(command.queue(), context.nowMillis() + ROOM_CHECK_MILLIS);
+        }
         return new QueueReply.Ran(run.taken);
     }
 
@@ -228,15 +235,19 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         private final CleanupBudget cleanup;
         private final long asOfMillis;
 
-        /** A full queue skips recurring runs. A single one adds nothing, because its schedule was counted. */
+        /** A full queue takes no recurring runs. A single one adds nothing, because its schedule was counted. */
         private final boolean full;
+
+        private final int format;
 
         private long bytes;
         private long taken;
+        private boolean waitsForRoom;
 
-        Run(ScheduleStore book, ScheduledSends sends, boolean full, CleanupBudget cleanup, long asOfMillis) {
+        Run(ScheduleStore book, ScheduledSends sends, boolean full, ApplyContext context, long asOfMillis) {
             this.full = full;
-            this.cleanup = cleanup;
+            this.format = context.moment().format();
+            this.cleanup = context.cleanup();
             this.book = book;
             this.sends = sends;
             this.asOfMillis = asOfMillis;
@@ -250,6 +261,11 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
                     Optional.ofNullable(following.get(row.number())).filter(one -> isPlausible(one, row));
             boolean recurs = row.recurrence().isPresent();
             if (bytes >= Limits.SCHEDULED_BYTES_PER_TURN_MAX || cleanup.isExhausted() || (recurs && next.isEmpty())) {
+                book.left(row.dueMillis());
+                return;
+            }
+            if (recurs && full && format >= Format.WAITING_RUNS) {
+                waitsForRoom = true;
                 book.left(row.dueMillis());
                 return;
             }
