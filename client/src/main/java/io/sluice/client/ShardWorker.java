@@ -103,6 +103,7 @@ final class ShardWorker {
         for (long attempt = 1; stop.getCount() > 0 && !isLost(); attempt++) {
             try {
                 processor.process(StreamRecord.of(lease.getShardId(), record));
+                failIfInterrupted();
                 processed = record.getSequenceNumber();
                 return true;
             } catch (Exception e) {
@@ -125,8 +126,18 @@ final class ShardWorker {
 
     private void checkpoint(RecordProcessor processor, ShardCheckpoint.Builder checkpoint) throws Exception {
         processor.flush();
-        send.accept(ConsumeStreamRequest.newBuilder()
-                .setCheckpoint(checkpoint.setLease(lease).setSequenceNumber(processed)));
+        failIfInterrupted();
+        if (!isLost()) {
+            send.accept(ConsumeStreamRequest.newBuilder()
+                    .setCheckpoint(checkpoint.setLease(lease).setSequenceNumber(processed)));
+        }
+    }
+
+    /** A processor that returns interrupted may have left its work unfinished. */
+    private static void failIfInterrupted() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the processor was interrupted");
+        }
     }
 
     private boolean isLost() {

@@ -62,7 +62,9 @@ final class HandlerThreads {
                 TraceContext.enter(item.message().systemAttributes().getOrDefault(TraceContext.HEADER, ""));
         try {
             handler.handle(item.message());
-            succeeded = true;
+            // An interrupt by the consumer has already taken the message away. This sees those of others.
+            succeeded = !Thread.currentThread().isInterrupted();
+            failure = succeeded ? "" : "the handler was interrupted";
         } catch (Exception e) {
             // Catch everything: the message returns to the queue and the thread continues.
             failure = told(e);

@@ -5,8 +5,9 @@ import io.sluice.client.ReceivedMessage;
 /**
  * Handles a message. When {@link #handle} returns, the message is deleted; when it throws, the message returns to the
  * queue. The consumer extends the visibility timeout meanwhile; see {@link ConsumerSettings#extendMax}. The thread is
- * interrupted after {@link ConsumerSettings#handlerTimeout}, when the consumer stops, and when a session loses the
- * message's lease. A message may be delivered more than once, as with every standard queue.
+ * interrupted after {@link ConsumerSettings#handlerTimeout}, at the end of the drain time, and when the message's lease
+ * is lost. The message is then not deleted, even if the handler returns. A message may be delivered more than once, as
+ * with every standard queue.
  */
 @FunctionalInterface
 public interface MessageHandler {
