@@ -106,6 +106,10 @@ public final class AsyncQueueClient {
                 .future(callbacks);
     }
 
+    UnfinishedSends unfinishedSends() {
+        return messages.unfinishedSends();
+    }
+
     Duration callTimeout() {
         return messages.callTimeout();
     }

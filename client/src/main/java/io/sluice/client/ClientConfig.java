@@ -7,14 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
-import java.util.function.Function;
 
 /**
  * Settings of a client.
  *
  * @param addresses gRPC addresses of nodes, {@code host:port}, 1 to 64; the client discovers further nodes
- * @param callTimeout deadline of a call, including retries
- * @param pollGrace how much longer than its wait time a long poll may take
+ * @param callTimeout deadline of a call, including retries; a receive gets its wait time in addition
  * @param attemptTimeout how long one node may take to answer, in addition to the wait time of a long poll, before
  *     another node is tried
  * @param backoffMin upper bound of the first pause between attempts
@@ -29,7 +27,6 @@ import java.util.function.Function;
 public record ClientConfig(
         List<String> addresses,
         Duration callTimeout,
-        Duration pollGrace,
         Duration attemptTimeout,
         Duration backoffMin,
         Duration backoffMax,
@@ -42,59 +39,30 @@ public record ClientConfig(
 
     public ClientConfig {
         addresses = List.copyOf(addresses);
-        if (callTimeout.isNegative() || callTimeout.isZero() || pollGrace.isNegative()) {
-            throw new IllegalArgumentException("callTimeout must be positive and pollGrace not negative");
+        if (callTimeout.isNegative() || callTimeout.isZero()) {
+            throw new IllegalArgumentException("callTimeout must be positive");
         }
     }
 
-    /** Creates settings without a token. */
-    public ClientConfig(
-            List<String> addresses,
-            Duration callTimeout,
-            Duration pollGrace,
-            Duration attemptTimeout,
-            Duration backoffMin,
-            Duration backoffMax,
-            Duration badFor,
-            int inboundBytesMax,
-            Optional<ClientTls> tls,
-            Optional<AccessCredentials> credentials,
-            Executor callbacks) {
-        this(
-                addresses,
-                callTimeout,
-                pollGrace,
-                attemptTimeout,
-                backoffMin,
-                backoffMax,
-                badFor,
-                inboundBytesMax,
-                tls,
-                credentials,
-                callbacks,
-                Optional.empty());
-    }
-
-    /**
-     * Returns the defaults for these addresses, with the credentials from the environment; see
-     * {@link AccessCredentials#of} and {@link TokenFile#of}.
-     */
+    /** Returns the defaults for these addresses, with the credentials and TLS of this process's environment. */
     public static ClientConfig of(List<String> addresses) {
         return of(addresses, System.getenv());
     }
 
-    /** Returns the defaults for these addresses, with the credentials from these environment variables. */
+    /**
+     * Returns the defaults for these addresses, with the credentials and TLS of these environment variables. A call is
+     * retried for a minute, and a silent node is left after 5 s.
+     */
     public static ClientConfig of(List<String> addresses, Map<String, String> environment) {
         return new ClientConfig(
                 addresses,
-                Duration.ofSeconds(30),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(3),
-                Duration.ofMillis(10),
-                Duration.ofMillis(400),
-                Duration.ofSeconds(2),
-                16 << 20,
-                Optional.empty(),
+                /* callTimeout= */ Duration.ofMinutes(1),
+                /* attemptTimeout= */ Duration.ofSeconds(5),
+                /* backoffMin= */ Duration.ofMillis(10),
+                /* backoffMax= */ Duration.ofMillis(400),
+                /* badFor= */ Duration.ofSeconds(2),
+                /* inboundBytesMax= */ 32 << 20,
+                tlsOf(environment),
                 AccessCredentials.of(environment),
                 ForkJoinPool.commonPool(),
                 TokenFile.of(environment));
@@ -102,16 +70,22 @@ public record ClientConfig(
 
     /** Returns the defaults, with addresses, credentials and TLS from the variables that the command line reads. */
     public static ClientConfig fromEnvironment(Map<String, String> environment) {
-        Function<String, Optional<String>> variable =
-                name -> Optional.ofNullable(environment.get("SLUICE_" + name)).filter(value -> !value.isBlank());
-        String endpoints = variable.apply("ENDPOINTS").orElse("127.0.0.1:4565,127.0.0.1:4575,127.0.0.1:4585");
-        Optional<String> authorities = variable.apply("TLS_CA");
+        String endpoints =
+                variable(environment, "SLUICE_ENDPOINTS").orElse("127.0.0.1:4565,127.0.0.1:4575,127.0.0.1:4585");
+        return of(List.of(endpoints.strip().split("[\\s,]+")), environment);
+    }
+
+    private static Optional<ClientTls> tlsOf(Map<String, String> environment) {
+        Optional<String> authorities = variable(environment, "SLUICE_TLS_CA");
         ClientTls tls = new ClientTls(
                 authorities.filter(name -> !name.equals("system")).map(Path::of),
-                variable.apply("TLS_CERT").map(Path::of),
-                variable.apply("TLS_KEY").map(Path::of));
-        return of(List.of(endpoints.strip().split("[\\s,]+")), environment)
-                .with(authorities.isPresent() || tls.certificate().isPresent() ? Optional.of(tls) : Optional.empty());
+                variable(environment, "SLUICE_TLS_CERT").map(Path::of),
+                variable(environment, "SLUICE_TLS_KEY").map(Path::of));
+        return authorities.isPresent() || tls.certificate().isPresent() ? Optional.of(tls) : Optional.empty();
+    }
+
+    private static Optional<String> variable(Map<String, String> environment, String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
     /** Returns a copy with these TLS settings; empty for plaintext. */
@@ -119,7 +93,6 @@ public record ClientConfig(
         return new ClientConfig(
                 addresses,
                 callTimeout,
-                pollGrace,
                 attemptTimeout,
                 backoffMin,
                 backoffMax,
@@ -136,7 +109,6 @@ public record ClientConfig(
         return new ClientConfig(
                 addresses,
                 callTimeout,
-                pollGrace,
                 attemptTimeout,
                 backoffMin,
                 backoffMax,
@@ -153,7 +125,6 @@ public record ClientConfig(
         return new ClientConfig(
                 addresses,
                 callTimeout,
-                pollGrace,
                 attemptTimeout,
                 backoffMin,
                 backoffMax,
@@ -167,11 +138,15 @@ public record ClientConfig(
 
     /** Returns a copy with this deadline for calls, including retries. */
     public ClientConfig withCallTimeout(Duration timeout) {
+        return withTimeouts(timeout, attemptTimeout);
+    }
+
+    /** Returns a copy with this deadline for calls, and this time for one node to answer. */
+    public ClientConfig withTimeouts(Duration call, Duration attempt) {
         return new ClientConfig(
                 addresses,
-                timeout,
-                pollGrace,
-                attemptTimeout,
+                call,
+                attempt,
                 backoffMin,
                 backoffMax,
                 badFor,

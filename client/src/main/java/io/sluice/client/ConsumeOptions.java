@@ -31,21 +31,4 @@ public record ConsumeOptions(
         systemAttributes = List.copyOf(systemAttributes);
         attributes = List.copyOf(attributes);
     }
-
-    /** Creates options with which the messages of a broken stream return at once. */
-    public ConsumeOptions(
-            int credit,
-            @Nullable Duration visibility,
-            List<String> systemAttributes,
-            List<String> attributes,
-            Duration heartbeat,
-            String consumerName) {
-        this(credit, visibility, systemAttributes, attributes, heartbeat, consumerName, false);
-    }
-
-    /** Creates options without a session and without a consumer name. */
-    public ConsumeOptions(
-            int credit, @Nullable Duration visibility, List<String> systemAttributes, List<String> attributes) {
-        this(credit, visibility, systemAttributes, attributes, Duration.ZERO, "");
-    }
 }

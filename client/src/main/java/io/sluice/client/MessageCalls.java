@@ -32,12 +32,10 @@ final class MessageCalls {
 
     private final PromptCalls calls;
     private final Transport transport;
-    private final Duration pollGrace;
 
-    MessageCalls(PromptCalls calls, Transport transport, Duration pollGrace) {
+    MessageCalls(PromptCalls calls, Transport transport) {
         this.calls = calls;
         this.transport = transport;
-        this.pollGrace = pollGrace;
     }
 
     Pending<?, SentMessage> send(String queue, OutgoingMessage message) {
@@ -75,6 +73,10 @@ final class MessageCalls {
                 });
     }
 
+    UnfinishedSends unfinishedSends() {
+        return calls.unfinishedSends();
+    }
+
     Duration callTimeout() {
         return calls.callTimeout();
     }
@@ -107,7 +109,7 @@ final class MessageCalls {
 
     private <T> Pending<?, T> receive(String queue, ReceiveOptions options, Function<ReceiveMessageResponse, T> read) {
         Duration wait = options.longPoll() == null ? WAIT_MAX : options.longPoll();
-        CallSpec spec = new CallSpec(PromptCalls.key(queue), wait.plus(pollGrace), wait);
+        CallSpec spec = new CallSpec(PromptCalls.key(queue), wait.plus(calls.callTimeout()), wait);
         return new Pending<>(
                 transport.call(
                         QueueServiceGrpc.getReceiveMessageMethod(),

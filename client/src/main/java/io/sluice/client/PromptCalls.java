@@ -14,6 +14,7 @@ import java.util.function.Function;
 final class PromptCalls {
     private final Transport transport;
     private final ClientConfig config;
+    private final UnfinishedSends unfinishedSends = new UnfinishedSends();
 
     PromptCalls(Transport transport, ClientConfig config) {
         this.transport = transport;
@@ -28,6 +29,10 @@ final class PromptCalls {
     /** Makes a call and blocks until it is answered. */
     <Q, R, T> T await(MethodDescriptor<Q, R> method, Q request, String queue, Function<R, T> read) {
         return call(method, request, queue, read).await();
+    }
+
+    UnfinishedSends unfinishedSends() {
+        return unfinishedSends;
     }
 
     Duration callTimeout() {

@@ -28,7 +28,7 @@ public final class QueueClient {
     QueueClient(PromptCalls prompt, Transport transport, ClientConfig config) {
         this.transport = transport;
         this.calls = new QueueCalls(prompt);
-        this.messages = new MessageCalls(prompt, transport, config.pollGrace());
+        this.messages = new MessageCalls(prompt, transport);
         this.moves = new MoveCalls(prompt);
         this.browses = new BrowseCalls(prompt);
         this.async = new AsyncQueueClient(calls, messages, moves, browses, config.callbacks());

@@ -3,6 +3,7 @@ package io.sluice.client;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,14 +14,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends single messages in batches. A message is sent immediately while fewer than eight batches are in flight. Beyond
- * that, messages accumulate and are sent together, as soon as a batch is answered or a full one waits. Batches thus
- * grow with the load, without a linger time; {@link Limits#batchesMax} bounds their number. A batch has at most 1 MiB
- * and 100 messages, or 10 until an upgrade from release 0.1.0 is finalized. Thread-safe.
+ * Sends single messages in batches. A message is sent immediately unless {@link Limits#batchesMax} batches are in
+ * flight, or one with its message group, which thus stays in order. Otherwise messages accumulate and are sent together
+ * when a batch is answered, so batches grow with the load, without a linger time. Beyond eight batches in flight, only
+ * full ones follow. A batch has at most 1 MiB and 100 messages, or 10 until an upgrade from release 0.1.0 is finalized.
+ * Thread-safe.
  *
  * <p>A message fails when {@link ClientConfig#callTimeout} has passed since it was accepted, and an invalid one fails
- * alone. Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of
- * a message group. After a failure in a FIFO queue, later messages of that message group then fail too, with the code
+ * alone. After a failure in a FIFO queue, later messages of that message group fail too, with the code
  * {@code EarlierMessageFailed}, until {@link #resume(String)}.
  */
 public final class QueueSender implements AutoCloseable {
@@ -29,6 +30,12 @@ public final class QueueSender implements AutoCloseable {
 
     /** Maximum size of a batch in bytes, bodies and attributes together, as in AWS. */
     public static final int BATCH_BYTES_MAX = 1 << 20;
+
+    /** How much longer than a call's timeout closing waits. Each message has ended by then. */
+    static final Duration CLOSE_GRACE = Duration.ofSeconds(10);
+
+    /** With so many unanswered bytes, {@link #send} blocks. */
+    private static final int BUFFER_BYTES = 8 << 20;
 
     /** With so many batches in flight, only full ones follow. */
     private static final int SMALL_BATCHES_MAX = 8;
@@ -45,11 +52,17 @@ public final class QueueSender implements AutoCloseable {
     private final Limits limits;
     private final boolean ordered;
     private final FailedGroups failedGroups = new FailedGroups();
+    private final UnreportedFailures unreported = new UnreportedFailures();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition roomier = lock.newCondition();
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+
+    /** The message groups with a batch in flight. Their other messages wait, so that none overtakes it. */
+    private final Set<String> busyGroups = new HashSet<>();
+
     private int batchesOpen;
     private int messagesOpen;
+    private long bytesOpen;
     private boolean closed;
 
     /** Messages in a full batch, as the last response told; 0 before the first. */
@@ -59,7 +72,7 @@ public final class QueueSender implements AutoCloseable {
         this.queues = client.async();
         this.queue = queue;
         this.limits = limits;
-        this.ordered = limits.batchesMax() == 1 && queue.endsWith(".fifo");
+        this.ordered = queue.endsWith(".fifo");
     }
 
     /** Opens a sender for one queue. */
@@ -71,7 +84,7 @@ public final class QueueSender implements AutoCloseable {
      * Limits of a sender.
      *
      * @param batchesMax batches in flight, at least 1
-     * @param messagesMax unanswered messages, at least 1; when reached, {@link #send} blocks
+     * @param messagesMax unanswered messages, at least 1; with so many, or with 8 MiB, {@link #send} blocks
      * @param roomTimeout how long {@link #send} blocks before it fails
      */
     public record Limits(int batchesMax, int messagesMax, Duration roomTimeout) {
@@ -81,14 +94,14 @@ public final class QueueSender implements AutoCloseable {
             }
         }
 
-        /** Returns limits with one batch in flight, so that messages are stored in the order in which they are sent. */
+        /** Returns limits with one batch in flight, so that even messages of different groups keep their order. */
         public static Limits inOrder() {
-            return new Limits(1, 2000, Duration.ofSeconds(30));
+            return new Limits(1, defaults().messagesMax(), defaults().roomTimeout());
         }
 
-        /** Returns the defaults: 64 batches, 2,000 messages, 30 s. */
+        /** Returns the defaults: 4 batches, 2,000 messages, and 2 min, which outlast the timeout of a call. */
         public static Limits defaults() {
-            return new Limits(64, 2000, Duration.ofSeconds(30));
+            return new Limits(4, 2000, Duration.ofMinutes(2));
         }
     }
 
@@ -97,7 +110,7 @@ public final class QueueSender implements AutoCloseable {
      * {@link SluiceException}.
      *
      * @throws SluiceException.TimedOut when too many messages remain unanswered for {@link Limits#roomTimeout}
-     * @throws SluiceException.Closed when the sender is closed or the thread is interrupted
+     * @throws SluiceException.Closed when the sender or its client is closed, or the thread is interrupted
      */
     public CompletableFuture<SentMessage> send(OutgoingMessage message) {
         OutgoingMessage traced = message.traced();
@@ -106,13 +119,20 @@ public final class QueueSender implements AutoCloseable {
         lock.lock();
         try {
             awaitRoom();
+            unreported.noteNewRecord();
             Optional<RuntimeException> refusal = failedGroups.refusal(message.groupId());
             if (refusal.isPresent()) {
+                unreported.add(1, refusal.get());
                 return CompletableFuture.failedFuture(refusal.get());
             }
+            queues.unfinishedSends().add(1);
             messagesOpen++;
+            bytesOpen += bytes;
             long deadlineNanos = System.nanoTime() + queues.callTimeout().toNanos();
             waiting.add(new Waiting(traced, bytes, deadlineNanos, Integer.MAX_VALUE, future));
+            if (busyGroups.contains(message.groupId())) {
+                return future;
+            }
         } finally {
             lock.unlock();
         }
@@ -142,7 +162,7 @@ public final class QueueSender implements AutoCloseable {
     private void awaitRoom() {
         long nanos = limits.roomTimeout().toNanos();
         try {
-            while (!closed && messagesOpen >= limits.messagesMax()) {
+            while (!closed && (messagesOpen >= limits.messagesMax() || bytesOpen >= BUFFER_BYTES)) {
                 if (nanos <= 0) {
                     throw new SluiceException.TimedOut("the sender to " + queue + " had no room for "
                             + limits.roomTimeout().toMillis() + " ms: " + messagesOpen + " messages are unanswered");
@@ -181,28 +201,45 @@ public final class QueueSender implements AutoCloseable {
     private @Nullable List<Waiting> nextBatch() {
         lock.lock();
         try {
-            if (!maySend()) {
+            List<Waiting> batch = maySend() ? takeBatch() : List.of();
+            if (batch.isEmpty()) {
                 return null;
             }
-            Waiting first = waiting.getFirst();
-            int messagesMax = Math.min(first.batchMax(), Math.max(BATCH_MESSAGES_MAX, batchMessagesMax));
-            List<Waiting> batch = new ArrayList<>();
-            long bytes = 0;
-            while (!waiting.isEmpty() && batch.size() < messagesMax) {
-                Waiting next = waiting.getFirst();
-                // Send a message that exceeds the batch size alone, so that the cluster rejects only that one.
-                if ((!batch.isEmpty() && bytes + next.sizeBytes() > BATCH_BYTES_MAX)
-                        || next.deadlineNanos() - first.deadlineNanos() > DEADLINE_SPREAD_NANOS) {
-                    break;
-                }
-                bytes += next.sizeBytes();
-                batch.add(waiting.removeFirst());
-            }
+            batch.forEach(entry -> busyGroups.add(entry.message().groupId()));
+            busyGroups.remove("");
             batchesOpen++;
             return batch;
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Takes the oldest messages that fit a batch, and leaves those of busy message groups in their order. */
+    private List<Waiting> takeBatch() {
+        List<Waiting> batch = new ArrayList<>();
+        ArrayDeque<Waiting> passed = new ArrayDeque<>();
+        long bytes = 0;
+        while (!waiting.isEmpty()) {
+            Waiting next = waiting.getFirst();
+            if (busyGroups.contains(next.message().groupId())) {
+                passed.push(waiting.removeFirst());
+            } else if (batch.isEmpty() || fits(batch, bytes, next)) {
+                bytes += next.sizeBytes();
+                batch.add(waiting.removeFirst());
+            } else {
+                break;
+            }
+        }
+        passed.forEach(waiting::addFirst);
+        return batch;
+    }
+
+    /** A message that exceeds the batch size goes alone, so that the cluster rejects only that one. */
+    private boolean fits(List<Waiting> batch, long bytes, Waiting next) {
+        Waiting first = batch.get(0);
+        return batch.size() < Math.min(first.batchMax(), Math.max(BATCH_MESSAGES_MAX, batchMessagesMax))
+                && bytes + next.sizeBytes() <= BATCH_BYTES_MAX
+                && next.deadlineNanos() - first.deadlineNanos() <= DEADLINE_SPREAD_NANOS;
     }
 
     /** No batch counts as full before a response has told its size, or a slow cluster would get many small ones. */
@@ -217,6 +254,7 @@ public final class QueueSender implements AutoCloseable {
         List<Runnable> completions = new ArrayList<>();
         lock.lock();
         try {
+            batch.forEach(entry -> busyGroups.remove(entry.message().groupId()));
             if (result != null) {
                 for (int i = 0; i < batch.size(); i++) {
                     completions.add(completion(batch.get(i), i, result));
@@ -281,6 +319,7 @@ public final class QueueSender implements AutoCloseable {
     private Runnable completion(Waiting entry, int position, BatchResult<SentMessage> result) {
         @Nullable SentMessage sent = result.successful().get(position);
         if (sent != null) {
+            finish(entry, null);
             return () -> entry.future().complete(sent);
         }
         BatchResult.@Nullable Failure failed = result.failed().get(position);
@@ -298,11 +337,32 @@ public final class QueueSender implements AutoCloseable {
         if (ordered) {
             failedGroups.add(entry.message().groupId(), cause);
         }
+        unreported.add(1, cause);
+        finish(entry, cause);
         return () -> entry.future().completeExceptionally(cause);
     }
 
-    /** Waits until all messages are answered; returns false on timeout. */
+    private void finish(Waiting entry, @Nullable RuntimeException cause) {
+        bytesOpen -= entry.sizeBytes();
+        queues.unfinishedSends().finish(1, cause);
+    }
+
+    /**
+     * Waits until all messages are stored; returns false if some have no answer in this time.
+     *
+     * @throws SluiceException if a message has failed. Each such message fails one flush, until a new message follows
+     */
     public boolean flush(Duration timeout) {
+        if (!awaitAnswers(timeout)) {
+            return false;
+        }
+        unreported.report().ifPresent(failed -> {
+            throw failed;
+        });
+        return true;
+    }
+
+    private boolean awaitAnswers(Duration timeout) {
         long nanos = timeout.toNanos();
         lock.lock();
         try {
@@ -321,7 +381,11 @@ public final class QueueSender implements AutoCloseable {
         }
     }
 
-    /** Stops accepting messages and waits up to {@link Limits#roomTimeout} for unanswered ones. */
+    /**
+     * Stops accepting messages, and waits until all are stored.
+     *
+     * @throws SluiceException if one is not, unless a flush has already said so
+     */
     @Override
     public void close() {
         lock.lock();
@@ -331,23 +395,13 @@ public final class QueueSender implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        if (!flush(limits.roomTimeout())) {
-            failWaiting();
+        if (!awaitAnswers(queues.callTimeout().plus(CLOSE_GRACE))) {
+            throw new SluiceException.TimedOut(
+                    "the sender to " + queue + " was closed while messages had no answer; they may not be stored");
         }
-    }
-
-    private void failWaiting() {
-        List<Waiting> abandoned = new ArrayList<>();
-        lock.lock();
-        try {
-            abandoned.addAll(waiting);
-            messagesOpen -= waiting.size();
-            waiting.clear();
-        } finally {
-            lock.unlock();
-        }
-        abandoned.forEach(
-                entry -> entry.future().completeExceptionally(new SluiceException.Closed("the sender is closed")));
+        unreported.reportIfNew().ifPresent(failed -> {
+            throw failed;
+        });
     }
 
     /**

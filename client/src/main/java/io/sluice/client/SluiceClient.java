@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SluiceClient implements AutoCloseable {
     private final Transport transport;
+    private final PromptCalls calls;
     private final QueueClient queues;
     private final TopicClient topics;
     private final DefinitionClient definitions;
@@ -49,7 +50,7 @@ public final class SluiceClient implements AutoCloseable {
 
     SluiceClient(ClientConfig config, Transport transport) {
         this.transport = transport;
-        PromptCalls calls = new PromptCalls(transport, config);
+        this.calls = new PromptCalls(transport, config);
         this.queues = new QueueClient(calls, transport, config);
         this.definitions = new DefinitionClient(calls);
         this.topics = new TopicClient(calls, config.callbacks());
@@ -178,10 +179,19 @@ public final class SluiceClient implements AutoCloseable {
         return overview;
     }
 
-    /** Fails calls in progress with {@link SluiceException.Closed} and closes all connections. */
+    /**
+     * Waits for the messages that producers have buffered, and then closes all connections. Other calls in progress
+     * fail with {@link SluiceException.Closed}.
+     *
+     * @throws SluiceException if a buffered message fails
+     */
     @Override
     public void close() {
-        transport.close();
+        try {
+            calls.unfinishedSends().close(calls.callTimeout().plus(QueueSender.CLOSE_GRACE));
+        } finally {
+            transport.close();
+        }
     }
 
     /** Builds a client with a {@link ClientConfig}. */
@@ -204,7 +214,7 @@ public final class SluiceClient implements AutoCloseable {
             return this;
         }
 
-        /** See {@link ClientConfig#callTimeout}. A receive, too, is retried for at least this long. */
+        /** See {@link ClientConfig#callTimeout}. */
         public Builder callTimeout(Duration timeout) {
             this.callTimeout = timeout;
             return this;
@@ -222,7 +232,7 @@ public final class SluiceClient implements AutoCloseable {
             return this;
         }
 
-        /** See {@link ClientConfig#tls}. */
+        /** See {@link ClientConfig#tls}; by default it comes from the environment. */
         public Builder tls(ClientTls files) {
             this.tls = files;
             return this;
@@ -246,15 +256,12 @@ public final class SluiceClient implements AutoCloseable {
             return new SluiceClient(new ClientConfig(
                     addresses,
                     callTimeout == null ? defaults.callTimeout() : callTimeout,
-                    callTimeout == null || callTimeout.compareTo(defaults.pollGrace()) < 0
-                            ? defaults.pollGrace()
-                            : callTimeout,
                     attemptTimeout == null ? defaults.attemptTimeout() : attemptTimeout,
                     defaults.backoffMin(),
                     defaults.backoffMax(),
                     badFor == null ? defaults.badFor() : badFor,
                     defaults.inboundBytesMax(),
-                    Optional.ofNullable(tls),
+                    tls == null ? defaults.tls() : Optional.of(tls),
                     credentials == null ? defaults.credentials() : Optional.of(credentials),
                     callbacks == null ? defaults.callbacks() : callbacks,
                     defaults.token()));

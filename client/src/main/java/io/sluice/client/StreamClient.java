@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
  * Streams by name. Calls fail over to other nodes, take effect once, and throw {@link SluiceException}. Thread-safe.
  */
 public final class StreamClient {
-    private static final int BUFFER_BYTES = 32 << 20;
+    private static final int BUFFER_BYTES = 8 << 20;
     /** The longest that a producer lets a shard wait for the call of another. */
     private static final long HOLD_MILLIS_MAX = 50;
 
@@ -302,7 +302,7 @@ public final class StreamClient {
         return new StreamReader(calls, stream, shards(stream), position);
     }
 
-    /** A producer with a buffer of 32 MiB. */
+    /** A producer with a buffer of 8 MiB. */
     public StreamProducer producer(String stream) {
         return producer(stream, BUFFER_BYTES);
     }
@@ -313,6 +313,7 @@ public final class StreamClient {
                 bufferBytes,
                 HOLD_MILLIS_MAX,
                 shardId -> calls.leaderOf(stream + " " + shardId),
+                calls.unfinishedSends(),
                 (shardId, records, packed) -> calls.call(
                                 StreamServiceGrpc.getPutRecordsMethod(),
                                 request(stream, records, packed),

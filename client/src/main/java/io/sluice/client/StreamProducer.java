@@ -51,6 +51,7 @@ public final class StreamProducer implements AutoCloseable {
     private final NavigableMap<BigInteger, Lane> lanes = new TreeMap<>();
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private final UnreportedFailures unreported = new UnreportedFailures();
+    private final UnfinishedSends unfinished;
     private volatile @Nullable RuntimeException failure;
     private volatile boolean closed;
     private volatile Form form = Form.PLAIN;
@@ -83,7 +84,9 @@ public final class StreamProducer implements AutoCloseable {
             int bufferBytes,
             long holdMillisMax,
             Function<String, Optional<String>> leaders,
+            UnfinishedSends unfinished,
             Putter putter) {
+        this.unfinished = unfinished;
         this.holdMillisMax = holdMillisMax;
         this.leaders = leaders;
         if (bufferBytes < 1) {
@@ -146,11 +149,15 @@ public final class StreamProducer implements AutoCloseable {
         room.release(bufferBytes);
     }
 
-    /** Flushes. */
+    /** Waits until all that was sent is stored, or throws why it is not, unless a flush has already done so. */
     @Override
     public void close() {
         closed = true;
-        flush();
+        acquire(bufferBytes);
+        room.release(bufferBytes);
+        unreported.reportIfNew().ifPresent(failed -> {
+            throw failed;
+        });
     }
 
     /** A step has one record, or as many as fit the buffer and a call of either form. */
@@ -178,6 +185,13 @@ public final class StreamProducer implements AutoCloseable {
             if (room.hasQueuedThreads() || !room.tryAcquire(chunk.bytes())) {
                 dispatch(used);
                 acquire(chunk.bytes());
+            }
+            try {
+                unfinished.add(chunk.count());
+            } catch (SluiceException.Closed e) {
+                room.release(chunk.bytes());
+                dispatch(used);
+                throw e;
             }
             lane.add(chunk);
             results.put(lane, chunk.results().iterator());
@@ -367,6 +381,7 @@ public final class StreamProducer implements AutoCloseable {
                 CompletableFuture.delayedExecutor(THROTTLED_MILLIS, TimeUnit.MILLISECONDS)
                         .execute(() -> put(throttled));
             }
+            unfinished.finish(RecordChunk.count(batch) - RecordChunk.count(throttled), null);
             room.release(RecordChunk.bytes(batch) - RecordChunk.bytes(throttled));
             IntStream.range(0, batch.size()).forEach(i -> batch.get(i).complete(ids.get(i)));
         }
@@ -374,6 +389,7 @@ public final class StreamProducer implements AutoCloseable {
         private void failed(List<RecordChunk> batch, RuntimeException cause) {
             failure = cause;
             unreported.add(RecordChunk.count(batch), cause);
+            unfinished.finish(RecordChunk.count(batch), cause);
             room.release(RecordChunk.bytes(batch));
             batch.forEach(chunk -> chunk.fail(cause));
             goOn();

@@ -27,6 +27,11 @@ final class UnreportedFailures {
         return Optional.ofNullable(cause);
     }
 
+    /** For closing, which does not repeat what a flush has reported. */
+    synchronized Optional<RuntimeException> reportIfNew() {
+        return reported ? Optional.empty() : report();
+    }
+
     void noteNewRecord() {
         if (reported) {
             forgetIfReported();

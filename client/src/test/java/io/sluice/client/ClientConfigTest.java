@@ -3,7 +3,9 @@ package io.sluice.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.client.preset.Recommended;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,17 @@ final class ClientConfigTest {
         assertThat(config.credentials()).contains(new AccessCredentials("id", "secret"));
         assertThat(config.tls())
                 .contains(ClientTls.trusting(Path.of("ca.pem")).showing(Path.of("me.pem"), Path.of("me.key")));
+    }
+
+    @Test
+    void givenAddressesHaveTheDefaultsOfThePresetAndItsTls() {
+        Map<String, String> environment = Map.of("SLUICE_ENDPOINTS", "a:1", "SLUICE_TLS_CA", "ca.pem");
+
+        ClientConfig config = ClientConfig.of(List.of("a:1"), environment);
+
+        assertThat(config).isEqualTo(Recommended.config(environment));
+        assertThat(config.callTimeout()).hasMinutes(1);
+        assertThat(config.attemptTimeout()).hasSeconds(5);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.sluice.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.fake.FakeCluster;
 import io.sluice.client.fake.FakeNode.Mood;
@@ -11,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class QueueSenderTest {
@@ -57,7 +60,7 @@ final class QueueSenderTest {
     @CsvSource({"0, 10", "10, 10", "100, 100"})
     void fullBatchesDoNotWaitForSlowAnswers(int entriesMax, int full) {
         cluster.batchEntriesMax(entriesMax);
-        try (QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.defaults())) {
+        try (QueueSender sender = sender(64, 2000)) {
             sender.send(OutgoingMessage.of("first")).join();
             sendWhilePaused(sender, 8 + 2 * full + 5, 8 + 2);
         }
@@ -68,7 +71,7 @@ final class QueueSenderTest {
     @Test
     void whatGathersBeforeTheFirstAnswerIsSentInLargeBatches() {
         cluster.batchEntriesMax(100);
-        try (QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.defaults())) {
+        try (QueueSender sender = sender(64, 2000)) {
             sendWhilePaused(sender, 8 + 205, 8);
         }
 
@@ -139,6 +142,7 @@ final class QueueSenderTest {
             assertThatThrownBy(bad::join).hasCauseInstanceOf(SluiceException.Rejected.class);
             assertThat(good.join().messageId()).isNotEmpty();
             assertThat(alsoGood.join().messageId()).isNotEmpty();
+            assertFlushFails(sender);
         }
     }
 
@@ -152,6 +156,7 @@ final class QueueSenderTest {
                 futures.add(sender.send(
                         OutgoingMessage.of("m").withDeduplicationId("d" + i).withGroup(i == 17 ? "" : "g")));
             }
+            assertFlushFails(sender);
         }
 
         assertThat(futures)
@@ -165,13 +170,14 @@ final class QueueSenderTest {
         client.queues().createQueue("q.fifo", Map.of("FifoQueue", "true"), Map.of());
         OutgoingMessage good = OutgoingMessage.of("good").withGroup("g").withDeduplicationId("1");
 
-        try (QueueSender sender = QueueSender.open(client.queues(), "q.fifo", QueueSender.Limits.inOrder())) {
+        try (QueueSender sender = QueueSender.open(client.queues(), "q.fifo", QueueSender.Limits.defaults())) {
             CompletableFuture<SentMessage> bad =
                     sender.send(OutgoingMessage.of("poison").withGroup("g"));
             assertThatThrownBy(sender.send(good)::join).hasMessageContaining("until it is resumed");
             assertThatThrownBy(bad::join).hasCauseInstanceOf(SluiceException.Rejected.class);
             sender.send(good.withGroup("other").withDeduplicationId("2")).join();
 
+            assertFlushFails(sender);
             sender.resume("g");
 
             sender.send(good).join();
@@ -192,10 +198,87 @@ final class QueueSenderTest {
                 futures.add(sender.send(OutgoingMessage.of("m")));
             }
 
-            assertThat(sender.flush(Duration.ofSeconds(50))).isTrue();
+            assertFlushFails(sender);
             assertThat(futures).allMatch(CompletableFuture::isCompletedExceptionally);
         }
         assertThat(calls() - callsBefore).as("of 21 batches").isLessThan(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 64})
+    void aMessageGroupHasOneBatchInFlightAndOthersPassIt(int batchesMax) {
+        long callsBefore = calls();
+        try (QueueSender sender = sender(batchesMax, 100)) {
+            cluster.node(1).mood(Mood.PAUSED);
+            for (String group : List.of("a", "a", "a", "b", "b", "a")) {
+                var unused = sender.send(OutgoingMessage.of("m").withGroup(group));
+            }
+            await().until(() -> calls() - callsBefore >= 2);
+            cluster.node(1).mood(Mood.WELL);
+        }
+
+        assertThat(cluster.size("q")).isEqualTo(6);
+        assertThat(cluster.batchSizes())
+                .as("the first of each, and then their followers")
+                .hasSizeLessThanOrEqualTo(4);
+    }
+
+    @Test
+    void aFlushFailsIfAMessageFailed() {
+        try (QueueSender sender = QueueSender.open(client.queues(), "misspelt", QueueSender.Limits.defaults())) {
+            var unused = sender.send(OutgoingMessage.of("m"));
+
+            assertThatThrownBy(() -> sender.flush(Duration.ofSeconds(50))).isInstanceOf(SluiceException.Rejected.class);
+        }
+    }
+
+    @Test
+    void closingFailsIfAMessageFailedAndNoFlushHasSaidSo() {
+        QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.defaults());
+        assertThatThrownBy(sender.send(OutgoingMessage.of("poison"))::join).isInstanceOf(CompletionException.class);
+        sender.send(OutgoingMessage.of("good")).join();
+
+        assertThatThrownBy(sender::close).isInstanceOf(SluiceException.Rejected.class);
+    }
+
+    @Test
+    void closingTheClientSendsWhatIsBuffered() {
+        QueueSender sender = sender(1, 2000);
+        for (int i = 0; i < 500; i++) {
+            var unused = sender.send(OutgoingMessage.of("m"));
+        }
+
+        client.close();
+
+        assertThat(cluster.size("q")).isEqualTo(500);
+        assertThatThrownBy(() -> sender.send(OutgoingMessage.of("late"))).isInstanceOf(SluiceException.Closed.class);
+    }
+
+    @Test
+    void closingTheClientFailsIfABufferedMessageFails() {
+        cluster.node(1).mood(Mood.PAUSED);
+        SluiceClient hasty = SluiceClient.builder(cluster.addresses())
+                .callTimeout(Duration.ofSeconds(1))
+                .build();
+        var unused = QueueSender.open(hasty.queues(), "q", QueueSender.Limits.defaults())
+                .send(OutgoingMessage.of("m"));
+
+        assertThatThrownBy(hasty::close).isInstanceOf(SluiceException.TimedOut.class);
+    }
+
+    @Test
+    void holdsNoMoreThanEightMebibytes() {
+        cluster.node(1).mood(Mood.PAUSED);
+        OutgoingMessage large = OutgoingMessage.of("x".repeat(1 << 20));
+        try (QueueSender sender =
+                QueueSender.open(client.queues(), "q", new QueueSender.Limits(1, 100, Duration.ZERO))) {
+            for (int i = 0; i < 8; i++) {
+                var unused = sender.send(large);
+            }
+
+            assertThatThrownBy(() -> sender.send(large)).isInstanceOf(SluiceException.TimedOut.class);
+            cluster.node(1).mood(Mood.WELL);
+        }
     }
 
     @Test
@@ -215,6 +298,10 @@ final class QueueSenderTest {
         assertThat(cluster.size("q")).isEqualTo(3);
         sender.close();
         assertThatThrownBy(() -> sender.send(OutgoingMessage.of("late"))).isInstanceOf(SluiceException.Closed.class);
+    }
+
+    private static void assertFlushFails(QueueSender sender) {
+        assertThatThrownBy(() -> sender.flush(Duration.ofSeconds(50))).isInstanceOf(SluiceException.class);
     }
 
     private QueueSender sender(int batchesMax, int messagesMax) {

@@ -89,6 +89,18 @@ final class StreamProducerTest {
     }
 
     @Test
+    void theFailureOfAFlushLeavesATryWithResources() {
+        assertThatThrownBy(() -> {
+                    try (StreamProducer producer = producer(1 << 20)) {
+                        producer.sendAll(List.of(OutgoingRecord.of("a", "")));
+                        calls.take().response.completeExceptionally(new SluiceException.TimedOut("no answer"));
+                        producer.flush();
+                    }
+                })
+                .isInstanceOf(SluiceException.TimedOut.class);
+    }
+
+    @Test
     void aResumedProducerSendsOnlyWhatItIsGivenAfterwards() throws InterruptedException {
         StreamProducer producer = producer(1 << 20);
         producer.sendAll(Collections.nCopies(501, OutgoingRecord.of("a", "")));
@@ -194,6 +206,7 @@ final class StreamProducerTest {
                 bufferBytes,
                 holdMillisMax,
                 shard -> Optional.of("n1"),
+                new UnfinishedSends(),
                 (shard, records, packed) -> {
                     Call call = new Call(shard, RecordBatches.parse(records), packed, new CompletableFuture<>());
                     calls.add(call);

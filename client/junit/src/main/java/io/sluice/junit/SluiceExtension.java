@@ -1,5 +1,6 @@
 package io.sluice.junit;
 
+import io.sluice.client.ClientConfig;
 import io.sluice.client.SluiceClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -131,7 +133,7 @@ public final class SluiceExtension
                 process,
                 URI.create(addresses.group(1)),
                 addresses.group(2),
-                SluiceClient.builder(addresses.group(2)).build());
+                SluiceClient.open(ClientConfig.of(List.of(addresses.group(2))).with(Optional.empty())));
     }
 
     /** Collects the output until the node is ready, and passes on the warnings that follow. */

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
  * Settings of a {@link QueueConsumer}.
  *
  * @param concurrency number of handler threads, 1 to 1000
- * @param prefetch maximum number of messages that the consumer has received and not yet acknowledged; from
- *     {@code concurrency} to 10,000. From 100 on, as many again may wait for the node to confirm their
- *     acknowledgement
+ * @param prefetch maximum number of messages that wait or are being handled; from {@code concurrency} to 10,000. Within
+ *     it, the consumer holds a message for each handler, plus as many as they finish in half a second, and returns one
+ *     that has waited for 2 s. As many again may wait for the node to confirm their acknowledgement
  * @param visibility visibility timeout, 1 s to 12 h in whole seconds; the consumer extends it after a third of the time
  *     until the message is acknowledged or returned
  * @param extendMax how long the consumer keeps extending the visibility timeout of a message
@@ -21,17 +21,12 @@ import java.util.function.Consumer;
  * @param systemAttributes AWS names to receive, or {@code All}
  * @param attributes names, {@code All}, {@code .*} or {@code prefix.*}
  * @param heartbeat 3 s to 300 s in whole seconds opens a session: the node keeps messages leased while it receives
- *     heartbeats, and returns them to the queue at once when the consumer stops or sends none for this long. A handler
- *     whose message has lost its lease is interrupted. Zero for no session; the consumer then extends
- *     {@code visibility}
+ *     heartbeats, and returns them to the queue at once when the connection breaks or carries none for this long. Zero
+ *     for no session: the consumer then extends {@code visibility}, and keeps its messages through a broken connection
  * @param name consumer name shown in traces, browse results and dead letters, up to 80 characters
  * @param retryDelayMax the retry delay doubles with each receive of a message, up to this; the system attribute
  *     {@code ApproximateReceiveCount} must be among those received
  * @param handlerTimeout after this a handler is interrupted and its message has failed; zero for no limit
- * @param keepsLeases whether messages stay with the consumer when its connection breaks; they then return only after
- *     {@code visibility} if its process dies. A handler is interrupted when its lease runs out. Not with a session
- * @param adaptivePrefetch whether {@code prefetch} is only an upper bound. The consumer then holds a message for each
- *     handler, plus as many as they finish in half a second, and returns one that has waited for 2 s
  */
 public record ConsumerSettings(
         int concurrency,
@@ -46,12 +41,13 @@ public record ConsumerSettings(
         Duration heartbeat,
         String name,
         Duration retryDelayMax,
-        Duration handlerTimeout,
-        boolean keepsLeases,
-        boolean adaptivePrefetch) {
+        Duration handlerTimeout) {
 
     /** Upper bound of {@code prefetch}, which is also the maximum credit of a stream. */
     public static final int PREFETCH_MAX = 10_000;
+
+    private static final int HELD_PER_HANDLER_MAX = 10;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     public ConsumerSettings {
         systemAttributes = List.copyOf(systemAttributes);
@@ -77,92 +73,27 @@ public record ConsumerSettings(
         if (handlerTimeout.isNegative()) {
             throw new IllegalArgumentException("handlerTimeout is positive or zero, not " + handlerTimeout);
         }
-        if (keepsLeases && !heartbeat.isZero()) {
-            throw new IllegalArgumentException("a session cannot keep leases: set heartbeat or keepsLeases, not both");
-        }
-    }
-
-    /** Creates settings with a fixed prefetch. */
-    public ConsumerSettings(
-            int concurrency,
-            int prefetch,
-            Duration visibility,
-            Duration extendMax,
-            Duration retryDelay,
-            Duration answerTimeout,
-            Duration drain,
-            List<String> systemAttributes,
-            List<String> attributes,
-            Duration heartbeat,
-            String name,
-            Duration retryDelayMax,
-            Duration handlerTimeout,
-            boolean keepsLeases) {
-        this(
-                concurrency,
-                prefetch,
-                visibility,
-                extendMax,
-                retryDelay,
-                answerTimeout,
-                drain,
-                systemAttributes,
-                attributes,
-                heartbeat,
-                name,
-                retryDelayMax,
-                handlerTimeout,
-                keepsLeases,
-                false);
-    }
-
-    /** Creates settings with a constant retry delay, and without a time limit for handlers. */
-    public ConsumerSettings(
-            int concurrency,
-            int prefetch,
-            Duration visibility,
-            Duration extendMax,
-            Duration retryDelay,
-            Duration answerTimeout,
-            Duration drain,
-            List<String> systemAttributes,
-            List<String> attributes,
-            Duration heartbeat,
-            String name) {
-        this(
-                concurrency,
-                prefetch,
-                visibility,
-                extendMax,
-                retryDelay,
-                answerTimeout,
-                drain,
-                systemAttributes,
-                attributes,
-                heartbeat,
-                name,
-                retryDelay,
-                Duration.ZERO,
-                false);
     }
 
     /**
-     * Returns the defaults for this concurrency: prefetch of four messages per thread but at least 100, and a
-     * visibility timeout of 30 s.
+     * Returns the defaults for so many handlers: at most ten messages for each, a visibility timeout of 30 s, and a
+     * retry after 5 s.
      */
     public static ConsumerSettings of(int concurrency) {
         return new ConsumerSettings(
                 concurrency,
-                Math.min(PREFETCH_MAX, Math.max(100, concurrency * 4)),
-                Duration.ofSeconds(30),
-                Duration.ofHours(12),
-                Duration.ZERO,
-                Duration.ofSeconds(3),
-                Duration.ofSeconds(10),
+                concurrency * HELD_PER_HANDLER_MAX,
+                /* visibility= */ Duration.ofSeconds(30),
+                /* extendMax= */ Duration.ofHours(12),
+                RETRY_DELAY,
+                /* answerTimeout= */ Duration.ofSeconds(5),
+                /* drain= */ Duration.ofSeconds(10),
                 List.of("All"),
                 List.of("All"),
-                Duration.ZERO,
-                "java-" + ProcessHandle.current().pid());
+                /* heartbeat= */ Duration.ZERO,
+                "java-" + ProcessHandle.current().pid(),
+                RETRY_DELAY,
+                /* handlerTimeout= */ Duration.ZERO);
     }
 
     /** Returns a copy with this visibility timeout. */
@@ -203,9 +134,14 @@ public record ConsumerSettings(
         return with(draft -> draft.handlerTimeout = timeout);
     }
 
-    /** Returns a copy whose messages stay with the consumer when its connection breaks. */
-    public ConsumerSettings withKeptLeases() {
-        return with(draft -> draft.keepsLeases = true);
+    /** Returns a copy that leaves a silent node after this long. */
+    public ConsumerSettings withAnswerTimeout(Duration timeout) {
+        return with(draft -> draft.answerTimeout = timeout);
+    }
+
+    /** The node keeps the leases of a session, and ends them with its stream. Otherwise the consumer keeps them. */
+    boolean keepsLeases() {
+        return heartbeat.isZero();
     }
 
     /** A node hides a message for at most 12 h from its receive, so the longest delay leaves the handler an hour. */
@@ -224,16 +160,14 @@ public record ConsumerSettings(
                 draft.visibility,
                 extendMax,
                 draft.retryDelay,
-                answerTimeout,
+                draft.answerTimeout,
                 draft.drain,
                 systemAttributes,
                 attributes,
                 draft.heartbeat,
                 draft.name,
                 draft.retryDelayMax,
-                draft.handlerTimeout,
-                draft.keepsLeases,
-                adaptivePrefetch);
+                draft.handlerTimeout);
     }
 
     /** Mutable copy of the settings, used by the {@code with} methods. */
@@ -246,7 +180,7 @@ public record ConsumerSettings(
         private Duration retryDelay;
         private Duration retryDelayMax;
         private Duration handlerTimeout;
-        private boolean keepsLeases;
+        private Duration answerTimeout;
 
         Draft(ConsumerSettings settings) {
             this.prefetch = settings.prefetch;
@@ -257,7 +191,7 @@ public record ConsumerSettings(
             this.retryDelay = settings.retryDelay;
             this.retryDelayMax = settings.retryDelayMax;
             this.handlerTimeout = settings.handlerTimeout;
-            this.keepsLeases = settings.keepsLeases;
+            this.answerTimeout = settings.answerTimeout;
         }
     }
 

@@ -11,7 +11,7 @@ package io.sluice.client.consumer;
  * @param streams streams opened, including the first
  * @param inHand messages currently held: waiting, being handled or being acknowledged
  * @param creditOpen number of messages that the node may still send
- * @param leasesLost messages whose lease a session lost before they were acknowledged or returned
+ * @param leasesLost messages whose lease was lost before they were acknowledged or returned
  * @param withheld why the node currently holds messages back, such as {@code paused}; empty when it does not
  */
 public record ConsumerStats(

@@ -75,7 +75,7 @@ final class Consumption {
         this.loop = loop;
         this.tally = tally;
         this.silenceTimeout = new SilenceTimeout(settings.answerTimeout().toNanos());
-        this.ledger = new CreditLedger(settings.prefetch(), messagesMax);
+        this.ledger = new CreditLedger(messagesMax);
         this.outbound = new Outbound(settings, steps, hand, ledger);
         this.prefetch = new AdaptivePrefetch(settings.concurrency(), settings.prefetch(), System.nanoTime());
         this.handling =
@@ -119,7 +119,7 @@ final class Consumption {
         if (ofGeneration == generation) {
             started = true;
             reconnect.succeeded();
-            if ((session || settings.keepsLeases()) && stream != null) {
+            if (stream != null) {
                 outbound.adopt(stream, System.nanoTime());
             }
             flush();
@@ -169,6 +169,9 @@ final class Consumption {
             } else {
                 handling.remove(receipt);
                 tally.settled(step.kind(), failure == null);
+                if (step.kind() == Kind.UNSEEN) {
+                    ledger.returnedUnseen();
+                }
             }
         }
         flush();
@@ -226,7 +229,7 @@ final class Consumption {
             handling.lost(hand.expired(nowNanos, settings.visibility().toNanos()));
         }
         prefetch.tick(nowNanos);
-        if (settings.adaptivePrefetch() && returnsUnseen) {
+        if (returnsUnseen) {
             handling.giveBackOverdue(nowNanos);
         }
         if (started) {
@@ -290,10 +293,8 @@ final class Consumption {
     private void flush() {
         if (started && stream != null && phase != Phase.FINISHING) {
             outbound.settle(stream);
-            if (phase == Phase.RUNNING && settings.adaptivePrefetch()) {
-                outbound.grant(stream, handling.adaptiveCredit(ledger.open()));
-            } else if (phase == Phase.RUNNING) {
-                outbound.grant(stream);
+            if (phase == Phase.RUNNING) {
+                outbound.grant(stream, handling.credit(ledger.open()));
             }
         }
     }

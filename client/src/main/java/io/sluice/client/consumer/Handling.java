@@ -51,8 +51,8 @@ final class Handling {
         this.prefetch = prefetch;
     }
 
-    /** The further credit that an adaptive prefetch asks for now. */
-    int adaptiveCredit(int open) {
+    /** The further credit that the prefetch asks for now. */
+    int credit(int open) {
         return prefetch.credit(hand.size(), unfinished, lines.blocked(), open);
     }
 

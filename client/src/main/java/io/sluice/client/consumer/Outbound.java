@@ -13,9 +13,6 @@ import java.util.Map;
  * loop.
  */
 final class Outbound {
-    /** The smallest default. Whoever chooses less wants to hold few messages more than to be fast. */
-    private static final int LARGE_PREFETCH = 100;
-
     private final ConsumerSettings settings;
     private final StepQueue steps;
     private final LeasedMessages hand;
@@ -34,21 +31,9 @@ final class Outbound {
         sendAll(stream, Kind.RETURN);
         release(stream);
         // Small batches accumulate while another acknowledgement is in flight, unless they hold back much credit.
-        int batch = Math.min(Step.RECEIPTS_MAX, ledger.step());
+        int batch = Math.min(Step.RECEIPTS_MAX, Math.max(1, settings.prefetch() / 4));
         while (steps.waiting(Kind.ACKNOWLEDGE) >= (steps.acknowledging() == 0 ? 1 : batch)) {
             send(stream, Kind.ACKNOWLEDGE, steps.take(Kind.ACKNOWLEDGE, Step.RECEIPTS_MAX));
-        }
-    }
-
-    /**
-     * Grants credit when there is enough for a request. With a large prefetch a message frees its credit when its
-     * acknowledgement is sent, so that the delete and the next receive can share a commit.
-     */
-    void grant(ConsumeStream stream) {
-        int freed = settings.prefetch() < LARGE_PREFETCH ? 0 : Math.min(settings.prefetch(), steps.acknowledging());
-        int grantable = ledger.grantable(hand.size() - freed);
-        if (ledger.worthGranting(grantable)) {
-            grant(stream, grantable);
         }
     }
 

@@ -46,8 +46,8 @@ public final class QueueConsumer implements AutoCloseable {
     }
 
     /**
-     * Starts a consumer that receives at most {@code messagesMax} messages in all, repeated ones included, so that it
-     * takes none that it would return unhandled. It must still be closed.
+     * Starts a consumer that handles at most {@code messagesMax} messages in all, repeated ones included, and asks for
+     * no more than that. It must still be closed.
      */
     public static QueueConsumer start(
             QueueClient client, String queue, ConsumerSettings settings, long messagesMax, MessageHandler handler) {

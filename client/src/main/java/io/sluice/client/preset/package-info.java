@@ -1,4 +1,4 @@
-/** The settings that a new program should begin with. */
+/** Short ways to the defaults. */
 @NullMarked
 package io.sluice.client.preset;
 

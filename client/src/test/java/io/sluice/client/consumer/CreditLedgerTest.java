@@ -8,37 +8,47 @@ import org.junit.jupiter.api.Test;
 
 final class CreditLedgerTest {
     @Test
-    void whatIsInHandAndWhatIsOpenNeverExceedTheTarget() {
-        CreditLedger ledger = new CreditLedger(10, Long.MAX_VALUE);
+    void whatIsReceivedAndWhatIsOpenNeverExceedWhatIsWanted() {
+        CreditLedger ledger = new CreditLedger(10);
 
-        ledger.granted(ledger.grantable(0));
+        ledger.granted(ledger.withinWanted(20));
         ledger.received(4);
 
         assertThat(ledger.open()).isEqualTo(6);
-        assertThat(ledger.grantable(4)).isZero();
-        assertThat(ledger.grantable(1)).isEqualTo(3);
+        assertThat(ledger.withinWanted(20)).isZero();
+    }
+
+    @Test
+    void aMessageThatReturnsUnseenIsWantedAgain() {
+        CreditLedger ledger = new CreditLedger(2);
+        ledger.granted(2);
+        ledger.received(2);
+
+        ledger.returnedUnseen();
+
+        assertThat(ledger.withinWanted(20)).isOne();
     }
 
     @Test
     void creditDoesNotDieWithItsStream() {
-        CreditLedger ledger = new CreditLedger(10, Long.MAX_VALUE);
+        CreditLedger ledger = new CreditLedger(10);
         ledger.granted(10);
         ledger.received(3);
 
         ledger.streamEnded();
 
-        assertThat(ledger.grantable(3)).isEqualTo(7);
+        assertThat(ledger.withinWanted(20)).isEqualTo(7);
     }
 
     @Test
     void aNodeThatPushesTooMuchDoesNotMakeTheAccountNegative() {
-        CreditLedger ledger = new CreditLedger(10, Long.MAX_VALUE);
+        CreditLedger ledger = new CreditLedger(10);
         ledger.granted(2);
 
         ledger.received(5);
 
         assertThat(ledger.open()).isZero();
-        assertThat(ledger.grantable(5)).isEqualTo(5);
+        assertThat(ledger.withinWanted(20)).isEqualTo(5);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.sluice.client.OutgoingMessage;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.fake.FakeCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -64,13 +65,13 @@ final class GroupOrderTest {
     @Test
     void aMessageThatFailsComesBeforeThoseBehindIt() {
         Set<String> failed = ConcurrentHashMap.newKeySet();
-        try (QueueConsumer consumer =
-                QueueConsumer.start(client.queues(), "q.fifo", ConsumerSettings.of(8), message -> {
-                    if (message.body().endsWith("0") && failed.add(message.body())) {
-                        throw new IllegalStateException("not yet");
-                    }
-                    handled.add(message.body());
-                })) {
+        ConsumerSettings settings = ConsumerSettings.of(8).withRetryDelay(Duration.ZERO, Duration.ZERO);
+        try (QueueConsumer consumer = QueueConsumer.start(client.queues(), "q.fifo", settings, message -> {
+            if (message.body().endsWith("0") && failed.add(message.body())) {
+                throw new IllegalStateException("not yet");
+            }
+            handled.add(message.body());
+        })) {
             await().until(() -> cluster.size("q.fifo") == 0);
             assertThat(consumer.stats().acknowledged()).isEqualTo(MESSAGES);
         }

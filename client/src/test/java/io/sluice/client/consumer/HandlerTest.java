@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.fake.FakeCluster;
+import io.sluice.client.preset.Recommended;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -40,7 +41,9 @@ final class HandlerTest {
         client.queues().send("q", OutgoingMessage.of("m"));
         AtomicInteger attempts = new AtomicInteger();
         Semaphore hanging = new Semaphore(0);
-        ConsumerSettings settings = ConsumerSettings.of(1).withHandlerTimeout(Duration.ofMillis(200));
+        ConsumerSettings settings = ConsumerSettings.of(1)
+                .withHandlerTimeout(Duration.ofMillis(200))
+                .withRetryDelay(Duration.ZERO, Duration.ZERO);
 
         try (QueueConsumer consumer = QueueConsumer.start(client.queues(), "q", settings, message -> {
             if (attempts.incrementAndGet() == 1) {
@@ -58,10 +61,8 @@ final class HandlerTest {
     void aHandlerOutlivesItsFirstLeaseAndIsInterruptedWhenExtensionsGoUnanswered() {
         client.queues().send("q", OutgoingMessage.of("m"));
         Semaphore hanging = new Semaphore(0);
-        ConsumerSettings settings = ConsumerSettings.of(1)
-                .withVisibility(Duration.ofSeconds(3))
-                .withKeptLeases()
-                .withDrain(Duration.ZERO);
+        ConsumerSettings settings =
+                ConsumerSettings.of(1).withVisibility(Duration.ofSeconds(3)).withDrain(Duration.ZERO);
 
         try (QueueConsumer consumer =
                 QueueConsumer.start(client.queues(), "q", settings, message -> hanging.acquire())) {
@@ -72,6 +73,48 @@ final class HandlerTest {
 
             await().until(() -> consumer.stats().leasesLost() == 1 && !hanging.hasQueuedThreads());
         }
+    }
+
+    @Test
+    void aHandlerThatReturnsAfterAStopCancelledItHasNotSucceeded() {
+        client.queues().send("q", OutgoingMessage.of("m"));
+        Semaphore hanging = new Semaphore(0);
+        ConsumerSettings settings = ConsumerSettings.of(1).withDrain(Duration.ZERO);
+
+        try (QueueConsumer unused = QueueConsumer.start(client.queues(), "q", settings, message -> {
+            try {
+                hanging.acquire();
+            } catch (InterruptedException e) {
+                // Gives up by returning.
+            }
+        })) {
+            await().until(hanging::hasQueuedThreads);
+        }
+
+        await().until(() -> !hanging.hasQueuedThreads() && cluster.visible("q") == 1);
+    }
+
+    @Test
+    void aHandlerThatReturnsInterruptedHasNotSucceeded() {
+        client.queues().send("q", OutgoingMessage.of("m"));
+
+        try (QueueConsumer consumer = QueueConsumer.start(
+                client.queues(),
+                "q",
+                ConsumerSettings.of(1),
+                message -> Thread.currentThread().interrupt())) {
+            await().until(() -> consumer.stats().released() > 0);
+        }
+
+        assertThat(cluster.size("q")).isOne();
+    }
+
+    @Test
+    void theDefaultsAreThoseOfThePresetAndAllowASession() {
+        assertThat(ConsumerSettings.of(4)).isEqualTo(Recommended.worker(4));
+        assertThat(ConsumerSettings.of(4).retryDelay()).hasSeconds(5);
+        assertThat(Recommended.worker(4).withHeartbeat(Duration.ofSeconds(3)).keepsLeases())
+                .isFalse();
     }
 
     @Test

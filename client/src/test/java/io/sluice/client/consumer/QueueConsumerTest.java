@@ -65,7 +65,10 @@ final class QueueConsumerTest {
         cluster.dropOutcomes();
 
         try (QueueConsumer consumer = QueueConsumer.start(
-                client.queues(), "q", ConsumerSettings.of(1).withDrain(Duration.ZERO), message -> {})) {
+                client.queues(),
+                "q",
+                ConsumerSettings.of(1).withPrefetch(100).withDrain(Duration.ZERO),
+                message -> {})) {
             await().during(Duration.ofMillis(300)).until(() -> consumer.stats().received() > 100);
             assertThat(consumer.stats().received()).isBetween(101L, 200L);
         }
@@ -145,8 +148,9 @@ final class QueueConsumerTest {
     void givesBackWhatItsHandlerCouldNotDo() {
         send(1);
         AtomicInteger attempts = new AtomicInteger();
+        ConsumerSettings settings = ConsumerSettings.of(1).withRetryDelay(Duration.ZERO, Duration.ZERO);
 
-        try (QueueConsumer consumer = QueueConsumer.start(client.queues(), "q", ConsumerSettings.of(1), message -> {
+        try (QueueConsumer consumer = QueueConsumer.start(client.queues(), "q", settings, message -> {
             if (attempts.incrementAndGet() < 3) {
                 throw new IllegalStateException("not yet");
             }
@@ -192,10 +196,7 @@ final class QueueConsumerTest {
         CountDownLatch never = new CountDownLatch(1);
         CountDownLatch began = new CountDownLatch(1);
         QueueConsumer consumer = QueueConsumer.start(
-                client.queues(),
-                "q",
-                ConsumerSettings.of(1).withPrefetch(10).withDrain(Duration.ofMillis(300)),
-                message -> {
+                client.queues(), "q", ConsumerSettings.of(10).withDrain(Duration.ofMillis(300)), message -> {
                     began.countDown();
                     never.await();
                 });

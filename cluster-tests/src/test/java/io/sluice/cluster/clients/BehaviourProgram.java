@@ -85,8 +85,16 @@ public final class BehaviourProgram {
                     .toList();
             List<String> outcomes =
                     results.stream().map(BehaviourProgram::outcome).toList();
-            say("flushed", outcomes.stream().allMatch("ok"::equals) ? "ok" : "failed");
+            say("flushed", isFlushed(sender) ? "ok" : "failed");
             say("outcomes", String.join(" ", outcomes));
+        }
+    }
+
+    private static boolean isFlushed(QueueSender sender) {
+        try {
+            return sender.flush(Duration.ofMinutes(2));
+        } catch (SluiceException failed) {
+            return false;
         }
     }
 

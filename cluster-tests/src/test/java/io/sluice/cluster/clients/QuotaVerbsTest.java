@@ -23,6 +23,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -119,6 +120,7 @@ final class QuotaVerbsTest {
                     .isInstanceOfSatisfying(
                             SluiceException.Rejected.class,
                             cause -> assertThat(cause.code()).isEqualTo("OverLimit"));
+            assertThatThrownBy(() -> sender.flush(Duration.ofMinutes(1))).isInstanceOf(SluiceException.Rejected.class);
             run(key, "queue set full MaximumMessages=none");
             sender.send(OutgoingMessage.of("second")).join();
         }

@@ -136,7 +136,8 @@ public final class Cluster implements AutoCloseable {
     public SluiceClient client() {
         SluiceClient.Builder builder = SluiceClient.builder(
                         endpoints().stream().map(Endpoint::address).toArray(String[]::new))
-                .callTimeout(HEALTHY_WITHIN.multipliedBy(2));
+                .callTimeout(HEALTHY_WITHIN.multipliedBy(2))
+                .attemptTimeout(Duration.ofSeconds(3));
         if (!bearer.isEmpty()) {
             String[] key = bearer.split(":", 2);
             builder.credentials(new AccessCredentials(key[0], key[1]));

@@ -8,6 +8,7 @@ import io.sluice.client.ConsumeStream;
 import io.sluice.client.QueueClient;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -42,7 +43,11 @@ final class PushedReader implements ConsumeListener, Runnable {
     public void run() {
         synchronized (this) {
             if (stream == null) {
-                stream = queues.consume(queue, new ConsumeOptions(CREDIT, null, systemAttributes, List.of()), this);
+                stream = queues.consume(
+                        queue,
+                        new ConsumeOptions(
+                                CREDIT, null, systemAttributes, List.of(), Duration.ZERO, "", /* keepsLeases= */ false),
+                        this);
             }
         }
         LockSupport.parkNanos(PAUSE_NANOS);

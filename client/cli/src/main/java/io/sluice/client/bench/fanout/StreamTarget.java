@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A stream whose readers each poll all shards. */
 public final class StreamTarget implements FanoutTarget {
+    private static final int BUFFER_BYTES = 32 << 20;
     private static final int RECORDS_MAX = 10_000;
     private static final int LAG_MAX = 50_000;
     private static final int POLLERS_MAX = 1_000;
@@ -85,7 +86,7 @@ public final class StreamTarget implements FanoutTarget {
 
     private synchronized StreamProducer producer() {
         if (producer == null) {
-            producer = streams.producer(stream);
+            producer = streams.producer(stream, BUFFER_BYTES);
         }
         return producer;
     }

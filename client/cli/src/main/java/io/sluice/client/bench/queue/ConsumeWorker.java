@@ -7,6 +7,7 @@ import io.sluice.client.ConsumeStream;
 import io.sluice.client.QueueClient;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,14 @@ final class ConsumeWorker implements ConsumeListener {
                     .sum();
             stream = queues.consume(
                     run.queue(),
-                    new ConsumeOptions(Math.max(1, credit - held), null, run.systemAttributes(), List.of()),
+                    new ConsumeOptions(
+                            Math.max(1, credit - held),
+                            null,
+                            run.systemAttributes(),
+                            List.of(),
+                            Duration.ZERO,
+                            "",
+                            /* keepsLeases= */ false),
                     this);
         }
     }

@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
 public final class Demo {
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final int CONSUMER_THREADS = 4;
+
+    /** Neither side holds messages back or lingers at a dead node, so that a stall is the cluster's. */
+    private static final ConsumerSettings CONSUMER =
+            ConsumerSettings.of(CONSUMER_THREADS).withPrefetch(100).withAnswerTimeout(Duration.ofSeconds(3));
+
+    private static final QueueSender.Limits SENDER = new QueueSender.Limits(64, 2000, Duration.ofSeconds(30));
     private static final int LINE_SECONDS = 5;
 
     private final SluiceClient client;
@@ -70,11 +76,10 @@ public final class Demo {
                 + " s, one producer, one consumer");
         CompletableFuture<Gap> deliveries = new CompletableFuture<>();
         long stallNanos;
-        ConsumerSettings settings = ConsumerSettings.of(CONSUMER_THREADS);
         Optional<String> trouble = Optional.empty();
-        try (QueueSender sender = QueueSender.open(client.queues(), queue, QueueSender.Limits.defaults());
+        try (QueueSender sender = QueueSender.open(client.queues(), queue, SENDER);
                 QueueConsumer consumer = QueueConsumer.start(
-                        client.queues(), queue, settings, message -> received(message, deliveries.join()))) {
+                        client.queues(), queue, CONSUMER, message -> received(message, deliveries.join()))) {
             long nowNanos = System.nanoTime();
             Window window = new Window(nowNanos, nowNanos + options.seconds() * SECOND_NANOS);
             Gap acknowledgements = new Gap(window);
@@ -165,13 +170,14 @@ public final class Demo {
     }
 
     private void drain(QueueSender sender) throws InterruptedException {
+        try {
+            sender.close();
+        } catch (SluiceException e) {
+            progress.accept("some sends were not acknowledged: " + e.getMessage());
+        }
         long untilNanos = System.nanoTime() + options.drainSeconds() * SECOND_NANOS;
-        boolean answered = sender.flush(Duration.ofSeconds(options.drainSeconds()));
         while (ledger.lost() > 0 && System.nanoTime() - untilNanos < 0) {
             TimeUnit.MILLISECONDS.sleep(BenchRun.CHECK_INTERVAL.toMillis());
-        }
-        if (!answered) {
-            progress.accept("some sends have no answer");
         }
     }
 }

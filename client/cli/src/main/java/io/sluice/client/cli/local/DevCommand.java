@@ -5,6 +5,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.InetAddresses;
 import io.sluice.client.AccessCredentials;
+import io.sluice.client.ClientConfig;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.apply.ResourceFile;
 import io.sluice.client.cli.support.CommandFailure;
@@ -168,9 +169,8 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private static void apply(ResourceFile resources, String grpc, String credentials, GlobalOptions options) {
-        try (SluiceClient client = SluiceClient.builder(grpc)
-                .credentials(AccessCredentials.parse(credentials))
-                .build()) {
+        try (SluiceClient client = SluiceClient.open(
+                ClientConfig.of(List.of(grpc), Map.of()).with(AccessCredentials.parse(credentials)))) {
             resources.apply(client, options, false);
         }
     }

@@ -115,9 +115,8 @@ public final class SendCommand implements Callable<Integer> {
         Map<String, MessageAttribute> parsed = new TreeMap<>();
         attributes.forEach((name, value) -> parsed.put(name, AttributeText.parse(value)));
         return cluster.call((client, out) -> {
-            try (QueueSender sender = QueueSender.open(client.queues(), queue.nameOrUrl(), IN_ORDER)) {
-                send(sender, parsed);
-            }
+            // Each result is awaited and reported. Closing the sender would report a failure again.
+            send(QueueSender.open(client.queues(), queue.nameOrUrl(), IN_ORDER), parsed);
             out.print(this::object, () -> sent + " sent" + (failed > 0 ? ", " + failed + " failed" : ""));
             return failed == 0 ? ExitCode.OK : ExitCode.ERROR;
         });

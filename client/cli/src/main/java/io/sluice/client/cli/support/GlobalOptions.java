@@ -1,5 +1,6 @@
 package io.sluice.client.cli.support;
 
+import com.google.common.collect.Maps;
 import io.sluice.client.ClientConfig;
 import io.sluice.client.ClientTls;
 import io.sluice.client.SluiceClient;
@@ -158,9 +159,11 @@ public final class GlobalOptions {
         Listeners.require(endpoints().stream().map(Address::parse).toList());
     }
 
-    /** Returns the client settings from the global options; other settings have their defaults. */
+    /** Returns the client settings from the global options. A person waits less than a program does. */
     public ClientConfig connection() {
-        return ClientConfig.of(endpoints(), environment()).with(tls());
+        return ClientConfig.of(endpoints(), Maps.filterKeys(environment(), name -> !name.startsWith("SLUICE_TLS_")))
+                .withTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(3))
+                .with(tls());
     }
 
     private Optional<ClientTls> tls() {
