@@ -201,11 +201,11 @@ groups:
           runbook: deploy/runbooks/SluiceClockOff.md
 
       - alert: SluiceTopicDrops
-        expr: sum(increase(sluice_topic_deliveries_total{job="sluice", outcome="dropped"}[10m])) > 0
+        expr: sum(increase(sluice_topic_deliveries_total{job="sluice", outcome=~"dropped|failed"}[10m])) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "topics dropped {{ $value }} messages that neither their subscriber nor a dead-letter queue took"
+          summary: "{{ $value }} messages of topics have reached neither their subscriber nor a dead-letter queue"
           runbook: deploy/runbooks/SluiceTopicDrops.md
 
       - alert: SluiceEndpointsBehind

@@ -140,6 +140,9 @@ public final class Format {
     /** The run of a recurring schedule waits while its queue is full, instead of being skipped. */
     public static final int WAITING_RUNS = SIXTEENTH;
 
+    /** Only the disk and the quota bound the waiting and the failed deliveries of an outside endpoint. */
+    public static final int KEPT_DELIVERIES = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

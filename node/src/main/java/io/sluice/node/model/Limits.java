@@ -249,10 +249,13 @@ public final class Limits {
     /** Replays of one topic at a time. */
     public static final int REPLAYS_MAX = 100;
 
-    /** Deliveries that wait for one outside endpoint; each counts at least 1 KiB. Further ones are dead letters. */
+    /**
+     * Requests to confirm that wait for one outside endpoint; each counts 1 KiB. Before {@link Format#KEPT_DELIVERIES},
+     * also its messages.
+     */
     public static final long OUTBOUND_BYTES_MAX = 256L << 20;
 
-    /** Failed deliveries that a subscription keeps for redelivery; the oldest go first. */
+    /** Before {@link Format#KEPT_DELIVERIES}, the failed deliveries that a subscription keeps; the oldest go first. */
     public static final long FAILED_BYTES_MAX = 64L << 20;
 
     /** How long a failed delivery is kept at least: as long as a queue can keep a dead letter. */

@@ -113,7 +113,7 @@ final class FullQueueSimulation {
                 foreign.equals(Set.copyOf(published)), "the foreign queue and its dead letters lack some");
         repeatARoundThatTheForeignQueueHasTaken(last);
         loseTheRaceForRoom(last);
-        dropOnlyForTheQueueThatIsFurthestBehind(last);
+        waitForAForeignQueueWithoutDeadLetters(last);
         replayToAFullQueue(changeTheLeaderWhileTwoQueuesWait(last));
         router.finish();
         return refusals;
@@ -150,7 +150,7 @@ final class FullQueueSimulation {
     }
 
     /** The topic's backlog is large, first because of its own account's queue, and then because of a foreign one. */
-    private void dropOnlyForTheQueueThatIsFurthestBehind(TopicDelivery delivery) {
+    private void waitForAForeignQueueWithoutDeadLetters(TopicDelivery delivery) {
         published.clear();
         subscribe(FOREIGN, createQueue(FOREIGN, "slow", 1), Map.of("RawMessageDelivery", "true"));
         addedBacklogBytes = Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
@@ -168,7 +168,10 @@ final class FullQueueSimulation {
         router.await(publish());
         router.await(delivery.checkForRoom());
         deliverAll(delivery);
-        Rule.T5_ISOLATION.holds(!delivery.hasLaggingSubscribers(), "another account's queue can stop the topic");
+        router.await(setLimit(queue("slow"), 0));
+        router.await(delivery.checkForRoom());
+        deliverAll(delivery);
+        Rule.T1_COMPLETENESS.holds(stored("slow").equals(published), "a queue loses messages for its own backlog");
     }
 
     /** The new leader, which it returns, does not know that the foreign queue is less far behind than the own one. */

@@ -85,7 +85,7 @@ final class DeliveryDuty implements Duty {
     }
 
     private void checkForRoom(ResourceId topic, TopicDelivery delivery) {
-        if (delivery.fullQueue().isPresent()) {
+        if (delivery.hasRefusals()) {
             var unused = parts.thenComposeAsync(ready -> delivery.checkForRoom(), executor)
                     .thenAccept(room -> {
                         if (room) {

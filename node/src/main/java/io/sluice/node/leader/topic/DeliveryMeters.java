@@ -6,7 +6,13 @@ import java.util.function.Function;
 
 /** Counts what became of each message for each subscription. */
 public record DeliveryMeters(
-        Counter delivered, Counter filtered, Counter deadLettered, Counter dropped, Counter retried, Counter captured) {
+        Counter delivered,
+        Counter filtered,
+        Counter deadLettered,
+        Counter failed,
+        Counter dropped,
+        Counter retried,
+        Counter captured) {
     public static DeliveryMeters of(MeterRegistry registry) {
         Function<String, Counter> counter = outcome -> Counter.builder("sluice.topic.deliveries")
                 .description("messages for subscriptions, by outcome")
@@ -16,6 +22,7 @@ public record DeliveryMeters(
                 counter.apply("delivered"),
                 counter.apply("filtered"),
                 counter.apply("dead_lettered"),
+                counter.apply("failed"),
                 counter.apply("dropped"),
                 counter.apply("retried"),
                 counter.apply("captured"));
@@ -26,7 +33,7 @@ public record DeliveryMeters(
             case DELIVERED -> delivered;
             case CAPTURED -> captured;
             case RETRYING -> retried;
-            case FAILED -> sent.deadLettered() ? deadLettered : dropped;
+            case FAILED -> sent.deadLettered() ? deadLettered : failed;
         };
         counter.increment();
     }

@@ -1,9 +1,11 @@
 package io.sluice.node.leader.topic;
 
 import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.AttemptOutcome;
 import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +32,7 @@ final class DeliveryRound {
 
     private final Destinations destinations;
     private final long next;
-    private final Optional<Fanout.Message> stop;
+    private final Optional<Fanout.Message> unreadable;
     private final List<Transfer> direct = new ArrayList<>();
 
     /** By route, all messages that pass its filter. */
@@ -43,12 +45,14 @@ final class DeliveryRound {
         List<Fanout.Message> opened = batches.stream()
                 .map(batch -> destinations.fanout().open(batch, destinations.replay() != 0))
                 .toList();
-        boolean ordered = !routes.isEmpty() && (destinations.fanout().isFifo() || destinations.replay() != 0);
+        // A round is either readable or not: a cursor must not pass a message that its subscriber will wait for.
+        Optional<Fanout.Message> unreadable =
+                opened.stream().findFirst().filter(first -> first.unreadable().isPresent());
         List<Fanout.Message> messages = opened.stream()
-                .takeWhile(message -> !ordered || message.unreadable().isEmpty())
+                .takeWhile(message -> message.unreadable().isPresent() == unreadable.isPresent())
                 .toList();
         this.next = messages.isEmpty() ? 0 : batches.get(messages.size() - 1).next();
-        this.stop = messages.isEmpty() ? opened.stream().findFirst() : Optional.empty();
+        this.unreadable = unreadable;
         for (Fanout.Route route : routes) {
             List<Fanout.Message> wanted =
                     messages.stream().filter(message -> message.matches(route)).toList();
@@ -89,9 +93,9 @@ final class DeliveryRound {
         return COPIES * (bytes + Math.min(streams * bytes, Destinations.COPIED_BYTES_MAX));
     }
 
-    /** The unreadable first message of a replay or of a FIFO topic. Such a round delivers nothing. */
-    Optional<Fanout.Message> stop() {
-        return stop;
+    /** The first message, if the messages of this round cannot be read. */
+    Optional<Fanout.Message> unreadable() {
+        return unreadable;
     }
 
     /** The number after the last message of this round. */
@@ -118,28 +122,20 @@ final class DeliveryRound {
                         .toList();
                 if (!lost.isEmpty()) {
                     Fanout.Message first = lost.get(0);
-                    failed.add(new Transfer(route, route.deadLetterQueue(), true, lost));
-                    reports.add(new AttemptReport(
-                            route.subscription().id(),
-                            0,
-                            0,
-                            0,
-                            new DeliveryAttempt(
-                                    first.id(),
-                                    1,
-                                    first.millis(),
-                                    0,
-                                    AttemptOutcome.FAILED,
-                                    0,
-                                    refusal.map(Transfer.Refusal::reason)
-                                            .or(() -> first.obstacle(route))
-                                            .orElseThrow())));
+                    failed.add(new Transfer(route, deadLetterQueue(route), true, lost));
+                    reports.add(failure(
+                            route,
+                            first,
+                            refusal.map(Transfer.Refusal::reason)
+                                    .or(() -> first.obstacle(route))
+                                    .orElseThrow()));
                 }
             }
             List<Transfer> dead = failed.stream()
                     .filter(transfer -> transfer.resource().isPresent())
                     .toList();
             return destinations.deliver(dead).thenApply(refusedAgain -> {
+                holdWhatMayStillBeDelivered(failed, refusedAgain, refusals);
                 int deadLettered =
                         count(dead.stream()) - count(refusedAgain.stream().map(Transfer.Refusal::transfer));
                 meters.filtered().increment(filtered);
@@ -151,6 +147,47 @@ final class DeliveryRound {
                 return reports;
             });
         });
+    }
+
+    private static AttemptReport failure(Fanout.Route route, Fanout.Message first, String reason) {
+        return new AttemptReport(
+                route.subscription().id(),
+                0,
+                0,
+                0,
+                new DeliveryAttempt(first.id(), 1, first.millis(), 0, AttemptOutcome.FAILED, 0, reason));
+    }
+
+    /** In a FIFO topic, later messages must not overtake an unreadable one. */
+    private Optional<ResourceName> deadLetterQueue(Fanout.Route route) {
+        return destinations.fanout().isFifo() && awaitsKey(route) ? Optional.empty() : route.deadLetterQueue();
+    }
+
+    private boolean awaitsKey(Fanout.Route route) {
+        return unreadable.isPresent() && destinations.lagging().fullQueues().isSubscribed(route, destinations.fanout());
+    }
+
+    /** Fails the round if a subscriber has to wait for messages that no dead-letter queue has taken. */
+    private void holdWhatMayStillBeDelivered(
+            List<Transfer> deadLetters, List<Transfer.Refusal> refusedAgain, Map<Integer, Transfer.Refusal> refusals) {
+        List<Transfer> untaken = Stream.concat(
+                        deadLetters.stream().filter(one -> one.resource().isEmpty()),
+                        refusedAgain.stream().map(Transfer.Refusal::transfer))
+                .toList();
+        List<Runnable> holds = new ArrayList<>();
+        for (Transfer transfer : untaken) {
+            if (awaitsKey(transfer.route())) {
+                String reason = unreadable.flatMap(Fanout.Message::unreadable).orElseThrow();
+                holds.add(() -> destinations.lagging().retryLater(transfer, reason));
+            }
+            Optional.ofNullable(refusals.get(transfer.route().index()))
+                    .flatMap(Transfer.Refusal::hold)
+                    .ifPresent(holds::add);
+        }
+        if (!holds.isEmpty()) {
+            holds.forEach(Runnable::run);
+            throw ProposeFailure.unknown("a subscriber cannot take its messages yet");
+        }
     }
 
     private static int countToResources(Stream<Transfer> transfers) {

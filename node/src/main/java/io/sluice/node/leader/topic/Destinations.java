@@ -45,6 +45,9 @@ record Destinations(
         Router router, TabletId home, ResourceId topic, Fanout fanout, long replay, LaggingSubscribers lagging) {
     private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final String BACKLOG_FULL =
+            "too many deliveries wait for the endpoint; `sluice cluster finalize` lifts this limit";
+
     /** Resources that are looked up at once. */
     private static final int LOOKUPS_MAX = 500;
 
@@ -59,7 +62,7 @@ record Destinations(
     /** A transfer and its resource, which is absent if it is refused. Only a stream has a plan. */
     private record Resolved(
             Transfer transfer, Optional<CatalogReply.Placed> placed, Optional<StreamDelivery> plan, boolean allowed) {
-        Transfer.Refusal refusal(Refused why) {
+        Transfer.Refusal refusal(Refused why, LaggingSubscribers lagging) {
             if (plan.isPresent()) {
                 // The repeated round finds the new shards, or that the stream is gone.
                 throw ProposeFailure.unknown("a stream is being resharded");
@@ -70,7 +73,10 @@ record Destinations(
                     why.full()
                             ? FullQueues.reason(name)
                             : "the " + name.kind().name().toLowerCase(Locale.ROOT) + " " + name.name()
-                                    + (allowed ? " does not exist" : " does not allow this topic to send to it"));
+                                    + (allowed ? " does not exist" : " does not allow this topic to send to it"),
+                    why.full()
+                            ? Optional.of(() -> lagging.awaitRoom(transfer, placed.orElseThrow()))
+                            : Optional.empty());
         }
     }
 
@@ -128,11 +134,22 @@ record Destinations(
                 batches.add(topic, one.route().subscription().id(), one.route().suffix(), false, one.items()));
         return Futures.inOrder(
                         batches.finish(),
-                        batch -> execute(home, new TopicCommand.Enqueue(topic, replay, batch))
+                        batch -> execute(home, new TopicCommand.Enqueue(topic, replay, without(full, batch)))
                                 .thenAccept(reply -> full.addAll(reply.refused())))
                 .thenApply(sent -> transfers.stream()
                         .filter(one -> full.contains(one.route().subscription().id()))
-                        .map(one -> new Transfer.Refusal(one, "too many deliveries wait for the endpoint"))
+                        .map(one -> new Transfer.Refusal(
+                                one, BACKLOG_FULL, Optional.of(() -> lagging.retryLater(one, BACKLOG_FULL))))
+                        .toList());
+    }
+
+    /** A backlog that has refused a batch gets no later one, for the same reason as in {@link #sendTo}. */
+    private static DeliveryBatch without(Set<Long> subscriptions, DeliveryBatch batch) {
+        return new DeliveryBatch(
+                batch.source(),
+                batch.items(),
+                batch.targets().stream()
+                        .filter(target -> !subscriptions.contains(target.cursor()))
                         .toList());
     }
 
@@ -204,7 +221,7 @@ record Destinations(
                         .flatMap(one -> one.placed()
                                 .map(placed -> Stream.ofNullable(refused.get(placed.resource())))
                                 .orElseGet(() -> Stream.of(Refused.MISSING))
-                                .map(one::refusal))
+                                .map(why -> one.refusal(why, lagging)))
                         .toList());
     }
 
@@ -234,9 +251,13 @@ record Destinations(
         });
     }
 
+    /** Returns false for another account's queue, whose dead-letter queue is tried first. */
     private boolean awaitRoom(Resolved full) {
-        boolean foreign = !full.transfer().resource().orElseThrow().account().equals(fanout.account());
-        return lagging.awaitRoom(full.transfer(), full.placed().orElseThrow(), foreign);
+        boolean own = full.transfer().resource().orElseThrow().account().equals(fanout.account());
+        if (own) {
+            lagging.awaitRoom(full.transfer(), full.placed().orElseThrow());
+        }
+        return own;
     }
 
     private void pack(Resolved one, CatalogReply.Placed placed, Function<TabletId, DeliveryBatches> batches) {

@@ -24,7 +24,10 @@ public interface Fanout {
     /** One route for each subscription version. */
     List<Route> routes();
 
-    /** The same revision with other versions. Those that it keeps are not compiled again. */
+    /**
+     * The same revision with other versions. Those that it keeps are not compiled again. A former version gets the
+     * dead-letter queue of its subscription's current one.
+     */
     Fanout with(Predicate<SubscriptionVersion> kept, List<SubscriptionVersion> added);
 
     Message open(JournalBatch message, boolean replayed);

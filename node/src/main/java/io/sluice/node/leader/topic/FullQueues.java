@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The subscribed queues of one topic that have refused its messages because of their limits. Thread-safe. */
 final class FullQueues {
@@ -34,17 +33,14 @@ final class FullQueues {
 
     private static final int ROUND_BYTES_MIN = 8 << 10;
 
-    /** Beyond this backlog a topic no longer waits for other accounts, or they could stop its publishers. */
-    private static final long FOREIGN_BACKLOG_BYTES_MAX = Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
-
     /** Those that were asked longest ago come first. */
-    private final Map<ResourceName, Full> full = new LinkedHashMap<>();
+    private final Map<ResourceName, CatalogReply.Placed> full = new LinkedHashMap<>();
 
     private final List<AttemptReport> unreported = new ArrayList<>();
     private boolean checking;
 
-    /** Those that are furthest behind, while the backlog is too large to wait for other accounts. */
-    private Set<ResourceName> overdue = Set.of();
+    /** Those that the topic's backlog is kept for, while that is large. */
+    private Set<ResourceName> furthestBehind = Set.of();
 
     private boolean deleted;
 
@@ -54,63 +50,56 @@ final class FullQueues {
      */
     private int roundBytesMax = Limits.JOURNAL_READ_BYTES_MAX;
 
-    private record Full(CatalogReply.Placed queue, boolean foreign) {}
-
-    /**
-     * Returns the queues that the next round leaves out.
-     *
-     * @param furthestBehind those that the backlog is kept for; waiting for others adds nothing to it
-     */
-    synchronized Set<ResourceName> beginRound(
-            TopicReply.Undelivered topic, Supplier<Set<ResourceName>> furthestBehind) {
-        overdue = topic.backlogBytes() >= FOREIGN_BACKLOG_BYTES_MAX ? furthestBehind.get() : Set.of();
-        // A new leader puts all at the front. While one of the topic's own queues is there, dropping frees nothing.
-        Set<ResourceName> own = overdue.stream().filter(this::isOwnAndFull).collect(Collectors.toSet());
-        overdue = own.isEmpty() ? overdue : own;
+    /** Returns the queues that the next round leaves out. */
+    synchronized Set<ResourceName> beginRound(TopicReply.Undelivered topic, Supplier<Set<ResourceName>> behind) {
+        furthestBehind = topic.backlogBytes() >= Limits.TOPIC_BACKLOG_BYTES_MAX / 2 ? behind.get() : Set.of();
         deleted = topic.deleted();
-        full.entrySet().removeIf(one -> deleted || (one.getValue().foreign && overdue.contains(one.getKey())));
+        if (deleted) {
+            full.clear();
+        }
         return Set.copyOf(full.keySet());
-    }
-
-    private boolean isOwnAndFull(ResourceName name) {
-        return Optional.ofNullable(full.get(name)).filter(one -> !one.foreign).isPresent();
     }
 
     /**
      * Whether a queue's limits hold for a transfer. Dead letters pass, as do the last messages of a subscription that
      * is gone: ending a subscription must free its topic.
      */
-    synchronized boolean isLimited(Transfer transfer, Fanout fanout) {
-        SubscriptionVersion version = transfer.route().subscription();
-        return !deleted
-                && !transfer.deadLetters()
+    boolean isLimited(Transfer transfer, Fanout fanout) {
+        return !transfer.deadLetters()
                 && transfer.resource()
                         .filter(name -> name.kind() == ResourceKind.QUEUE)
                         .isPresent()
+                && isSubscribed(transfer.route(), fanout);
+    }
+
+    /** Whether a route's subscription still exists, and its topic too. */
+    synchronized boolean isSubscribed(Fanout.Route route, Fanout fanout) {
+        SubscriptionVersion version = route.subscription();
+        return !deleted
                 && (version.until() == Long.MAX_VALUE
                         || fanout.routes().stream()
                                 .map(Fanout.Route::subscription)
                                 .anyMatch(other -> other.id() == version.id() && other.until() == Long.MAX_VALUE));
     }
 
-    /** Takes note of a refusal if the topic waits for room. If not, the queue counts as having refused for good. */
-    synchronized boolean await(Transfer transfer, CatalogReply.Placed queue, boolean foreign) {
+    /** Takes note of a refusal. */
+    synchronized void await(Transfer transfer, CatalogReply.Placed queue) {
         ResourceName name = transfer.resource().orElseThrow();
-        if (foreign
-                && (overdue.contains(name) || transfer.route().deadLetterQueue().isPresent())) {
-            return false;
-        }
         roundBytesMax = Math.max(ROUND_BYTES_MIN, roundBytesMax / 2);
-        if (full.put(name, new Full(queue, foreign)) == null) {
-            Fanout.Message first = transfer.messages().get(0);
-            unreported.add(new AttemptReport(
-                    transfer.route().subscription().id(),
-                    0,
-                    0,
-                    0,
-                    new DeliveryAttempt(first.id(), 1, first.millis(), 0, AttemptOutcome.RETRYING, 0, reason(name))));
+        if (full.put(name, queue) == null) {
+            report(transfer, reason(name));
         }
-        return true;
+    }
+
+    /** Tells why a subscriber waits, by the next {@link #takeReports}. */
+    synchronized void report(Transfer transfer, String reason) {
+        Fanout.Message first = transfer.messages().get(0);
+        unreported.add(new AttemptReport(
+                transfer.route().subscription().id(),
+                0,
+                0,
+                0,
+                new DeliveryAttempt(first.id(), 1, first.millis(), 0, AttemptOutcome.RETRYING, 0, reason)));
     }
 
     /** The first of these messages, as many as a round of catching up may send; at least one. */
@@ -131,7 +120,7 @@ final class FullQueues {
         return "the queue " + queue.name() + " is full";
     }
 
-    /** A failed attempt for each queue that has become full since the last call. */
+    /** A failed attempt for each subscriber that has begun to wait since the last call. */
     synchronized List<AttemptReport> takeReports() {
         List<AttemptReport> reports = List.copyOf(unreported);
         unreported.clear();
@@ -140,7 +129,7 @@ final class FullQueues {
 
     /** If the backlog is large, one that it is kept for. */
     synchronized Optional<ResourceName> any() {
-        return full.keySet().stream().min(Comparator.comparing(name -> !overdue.contains(name)));
+        return full.keySet().stream().min(Comparator.comparing(name -> !furthestBehind.contains(name)));
     }
 
     /** Lets all be tried again. */
@@ -150,13 +139,12 @@ final class FullQueues {
 
     /** Asks the queues, which costs no log entry, and forgets those with room. Completes with whether there are any. */
     CompletableFuture<Boolean> checkForRoom(Router router) {
-        List<Map.Entry<ResourceName, Full>> asked = beginCheck();
+        List<Map.Entry<ResourceName, CatalogReply.Placed>> asked = beginCheck();
         if (asked.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
         return Futures.map(
-                        asked,
-                        one -> hasRoom(one.getValue().queue, router).thenApply(room -> endCheck(one.getKey(), room)))
+                        asked, one -> hasRoom(one.getValue(), router).thenApply(room -> endCheck(one.getKey(), room)))
                 .thenApply(rooms -> {
                     synchronized (this) {
                         checking = false;
@@ -165,7 +153,7 @@ final class FullQueues {
                 });
     }
 
-    private synchronized List<Map.Entry<ResourceName, Full>> beginCheck() {
+    private synchronized List<Map.Entry<ResourceName, CatalogReply.Placed>> beginCheck() {
         if (checking || full.isEmpty()) {
             return List.of();
         }
@@ -177,7 +165,7 @@ final class FullQueues {
     }
 
     private synchronized boolean endCheck(ResourceName name, boolean room) {
-        Full known = full.remove(name);
+        CatalogReply.Placed known = full.remove(name);
         if (known != null && !room) {
             full.put(name, known);
         }

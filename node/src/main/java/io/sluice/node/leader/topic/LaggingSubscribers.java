@@ -18,11 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The subscribers of one topic that live rounds leave out, because a tablet that they need was unavailable, or their
- * queue was full. Each has its own position in the journal, from which it catches up. For one round at a time;
- * {@link #require} and {@link #awaitRoom} are thread-safe.
+ * The subscribers of one topic that live rounds leave out, because a tablet that they need was unavailable, they were
+ * full, or their next message cannot be read. Each has its own position in the journal, from which it catches up. For
+ * one round at a time; {@link #require}, {@link #awaitRoom} and the methods for retries are thread-safe.
  */
 final class LaggingSubscribers {
+    private final TabletId home;
     private final Map<Key, Lag> lags = new LinkedHashMap<>();
     private final Map<Key, TabletId> found = new ConcurrentHashMap<>();
     /** The subscriptions that rounds have left out for each lag. Some may have ended since. */
@@ -30,9 +31,13 @@ final class LaggingSubscribers {
 
     private final FullQueues fullQueues = new FullQueues();
 
-    // Both stay as they are during a round, or its end would advance subscribers that it has left out.
+    /** Those that only another round can show to be ready. */
+    private final Set<Key> toRetry = ConcurrentHashMap.newKeySet();
+
+    // These stay as they are during a round, or its end would advance subscribers that it has left out.
     private volatile List<TabletId> unavailable = List.of();
     private volatile Set<ResourceName> full = Set.of();
+    private volatile Set<Key> resting = Set.of();
 
     /** Whether this round replays to a subscriber that gets no live messages yet, and whether its queue was full. */
     private volatile boolean archiveOnly;
@@ -50,10 +55,16 @@ final class LaggingSubscribers {
 
     private record Lag(long next, TabletId awaited) {}
 
+    /** Takes the topic's own tablet. */
+    LaggingSubscribers(TabletId home) {
+        this.home = home;
+    }
+
     /** Fixes which tablets count as unavailable during the next round, and which queues as full. */
     void beginRound(List<TabletId> tablets, TopicReply.Undelivered topic) {
         unavailable = tablets;
         full = fullQueues.beginRound(topic, this::furthestBehind);
+        resting = Set.copyOf(toRetry);
         found.clear();
         archiveOnly = false;
         archiveRefused = false;
@@ -66,7 +77,11 @@ final class LaggingSubscribers {
 
     /** Whether a route has no earlier messages to get, and its queue was not full. */
     boolean isReady(Fanout.Route route) {
-        return isLive(route) && route.resource().filter(full::contains).isEmpty();
+        return isLive(route) && !hasRefused(Key.of(route));
+    }
+
+    private boolean hasRefused(Key key) {
+        return resting.contains(key) || key.resource.filter(full::contains).isPresent();
     }
 
     private Set<ResourceName> furthestBehind() {
@@ -81,15 +96,35 @@ final class LaggingSubscribers {
         return fullQueues;
     }
 
-    /** Whether the topic waits for a queue that was full. The caller must then fail the round. */
-    boolean awaitRoom(Transfer transfer, CatalogReply.Placed queue, boolean foreign) {
-        boolean waits = fullQueues.await(transfer, queue, foreign);
-        if (waits && archiveOnly) {
+    /** Leaves a full queue out until it has room. The caller must fail the round. */
+    void awaitRoom(Transfer transfer, CatalogReply.Placed queue) {
+        fullQueues.await(transfer, queue);
+        fallBehind(transfer.route(), queue.tablet());
+    }
+
+    /** Leaves a subscriber out until {@link #retryNow}. The caller must fail the round. */
+    void retryLater(Transfer transfer, String reason) {
+        fullQueues.report(transfer, reason);
+        toRetry.add(Key.of(transfer.route()));
+        fallBehind(transfer.route(), home);
+    }
+
+    /** Returns whether any subscriber has waited for this. */
+    boolean retryNow() {
+        return toRetry.removeIf(any -> true);
+    }
+
+    /** Whether a subscriber waits for room or for its retry. */
+    boolean hasRefusals() {
+        return !toRetry.isEmpty() || fullQueues.any().isPresent();
+    }
+
+    private void fallBehind(Fanout.Route route, TabletId awaited) {
+        if (archiveOnly) {
             archiveRefused = true;
-        } else if (waits) {
-            found.put(Key.of(transfer.route()), queue.tablet());
+        } else {
+            found.put(Key.of(route), awaited);
         }
-        return waits;
     }
 
     /**
@@ -119,7 +154,7 @@ final class LaggingSubscribers {
      * Lets those that were behind at an earlier leader catch up from the front of the journal. Returns false if one of
      * them has ended: its queue is then unknown, so all must begin there.
      */
-    boolean resume(DeliveryProgress progress, List<Fanout.Route> current, TabletId home) {
+    boolean resume(DeliveryProgress progress, List<Fanout.Route> current) {
         Set<Long> ids = Set.copyOf(progress.behind());
         List<Fanout.Route> behind = current.stream()
                 .filter(route -> ids.contains(route.subscription().id()))
@@ -166,8 +201,7 @@ final class LaggingSubscribers {
     }
 
     private boolean waits(Key key, Lag lag) {
-        return unavailable.contains(lag.awaited)
-                || key.resource.filter(full::contains).isPresent();
+        return unavailable.contains(lag.awaited) || hasRefused(key);
     }
 
     /** The earliest position from which a subscriber can catch up now. */

@@ -20,8 +20,6 @@ import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryAttempt;
 import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.Replay;
-import io.sluice.node.model.topic.SubscriptionVersion;
-import io.sluice.node.raft.api.ProposeFailure;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +39,6 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +65,7 @@ public final class TopicDelivery {
     private final Parts parts;
     private final ResourceId topic;
     private final Map<Long, DeliveryAttempt> reported = new HashMap<>();
-    private final LaggingSubscribers lagging = new LaggingSubscribers();
+    private final LaggingSubscribers lagging;
     private final FormerVersions liveVersions;
     private final FormerVersions catchUpVersions;
     private long rounds;
@@ -105,6 +101,7 @@ public final class TopicDelivery {
     public TopicDelivery(Parts parts, ResourceId topic) {
         this.parts = parts;
         this.topic = topic;
+        this.lagging = new LaggingSubscribers(parts.tablet());
         this.liveVersions = new FormerVersions(parts.replica(), topic);
         this.catchUpVersions = new FormerVersions(parts.replica(), topic);
     }
@@ -129,12 +126,18 @@ public final class TopicDelivery {
 
     /** Whether further steps are needed even if nothing is published. */
     public boolean hasLaggingSubscribers() {
-        return !lagging.isEmpty() || fullQueue().isPresent();
+        return !lagging.isEmpty() || hasRefusals();
     }
 
-    /** To be called now and then. Completes with true if a full queue has room again, so that a step is worthwhile. */
+    /** Whether {@link #checkForRoom} is needed. Thread-safe. */
+    boolean hasRefusals() {
+        return lagging.hasRefusals();
+    }
+
+    /** To be called now and then. Completes with true if a step is worthwhile, as when a queue has room again. */
     public CompletableFuture<Boolean> checkForRoom() {
-        return lagging.fullQueues().checkForRoom(parts.router());
+        boolean retries = lagging.retryNow();
+        return lagging.fullQueues().checkForRoom(parts.router()).thenApply(room -> room || retries);
     }
 
     /** One of the full queues that this topic waits for. Thread-safe. */
@@ -269,29 +272,14 @@ public final class TopicDelivery {
             Fanout compiled, Predicate<Fanout.Route> included, List<JournalBatch> messages, LongConsumer reached) {
         DeliveryRound round = DeliveryRound.live(
                 new Destinations(parts.router(), parts.tablet(), topic, compiled, 0, lagging), included, messages);
-        if (round.stop().isPresent() && isAwaited(compiled, round.stop().get())) {
-            throw ProposeFailure.unknown(round.stop().get().unreadable().orElseThrow());
-        }
         // Earlier rounds are trimmed meanwhile. That may take longer than a round, because it waits behind publishes.
         CompletableFuture<?> room = advancing.size() < ADVANCING_MAX ? CompletableFuture.allOf() : advancing.remove();
         return round.run(parts.meters()).thenCombine(room, (refused, advanced) -> {
             report(refused);
-            reached.accept(round.stop().map(unwanted -> unwanted.number() + 1).orElse(round.next()));
+            reached.accept(round.next());
             trim(compiled);
             return true;
         });
-    }
-
-    /** Whether a subscription that the message was published for still exists. */
-    private static boolean isAwaited(Fanout compiled, Fanout.Message message) {
-        List<SubscriptionVersion> versions =
-                compiled.routes().stream().map(Fanout.Route::subscription).toList();
-        Set<Long> current = versions.stream()
-                .filter(version -> version.until() == Long.MAX_VALUE)
-                .map(SubscriptionVersion::id)
-                .collect(Collectors.toSet());
-        return versions.stream()
-                .anyMatch(version -> version.appliesTo(message.number()) && current.contains(version.id()));
     }
 
     private void trim(Fanout compiled) {
@@ -329,8 +317,8 @@ public final class TopicDelivery {
                 new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id(), lagging),
                 route,
                 messages);
-        if (round.stop().isPresent()) {
-            Fanout.Message unreadable = round.stop().get();
+        if (!route.isEmpty() && round.unreadable().isPresent()) {
+            Fanout.Message unreadable = round.unreadable().get();
             String reason = "Message " + unreadable.id() + " of " + Instant.ofEpochMilli(unreadable.millis()) + ": "
                     + unreadable.unreadable().orElseThrow();
             // Live rounds must not use the routes from before, so this waits for the change.
@@ -376,7 +364,7 @@ public final class TopicDelivery {
     private void compile(TopicReply.Routes routes) {
         Fanout compiled = parts.fanouts().create(topic, routes);
         Optional<DeliveryProgress> progress = begun ? Optional.empty() : routes.progress();
-        if (progress.isPresent() && lagging.resume(progress.get(), compiled.routes(), parts.tablet())) {
+        if (progress.isPresent() && lagging.resume(progress.get(), compiled.routes())) {
             next = progress.get().next();
         }
         begun = true;
@@ -384,6 +372,7 @@ public final class TopicDelivery {
         liveVersions.revised();
         catchUpVersions.revised();
         lagging.fullQueues().clear();
+        lagging.retryNow();
         revision = routes.revision();
         name = routes.settings().name();
         reported.clear();

@@ -12,8 +12,12 @@ import java.util.Optional;
  */
 record Transfer(
         Fanout.Route route, Optional<ResourceName> resource, boolean deadLetters, List<Fanout.Message> messages) {
-    /** A transfer that was refused for good. */
-    record Refusal(Transfer transfer, String reason) {}
+    /**
+     * A transfer whose messages become dead letters.
+     *
+     * @param hold makes the subscriber wait if no dead-letter queue takes them; empty if they are refused for good
+     */
+    record Refusal(Transfer transfer, String reason, Optional<Runnable> hold) {}
 
     /** Without the messages before a number. */
     Transfer from(long number) {

@@ -44,7 +44,15 @@ final class Backlog {
     }
 
     boolean isFull() {
+        return hasSizeLimits() && isLarge();
+    }
+
+    boolean isLarge() {
         return row.waitingBytes() >= Limits.OUTBOUND_BYTES_MAX;
+    }
+
+    private boolean hasSizeLimits() {
+        return context.moment().format() < Format.KEPT_DELIVERIES;
     }
 
     /** Adds the items that it has not taken before; false if there are some and it is full. */
@@ -200,7 +208,7 @@ final class Backlog {
         // One large failure can displace a thousand small ones. What this one leaves, the next failures displace.
         long after = 0;
         for (int left = context.cleanup().limit(Integer.MAX_VALUE);
-                left > 0 && row.failedBytes() > Limits.FAILED_BYTES_MAX;
+                left > 0 && hasSizeLimits() && row.failedBytes() > Limits.FAILED_BYTES_MAX;
                 left--) {
             OutboundDelivery oldest = failed(after, 1).get(0);
             after = oldest.number();

@@ -177,7 +177,8 @@ final class SubscriptionRules {
 
     private SubscriptionVersion askToConfirm(SubscriptionVersion before, DeliveryKind kind) {
         Backlog backlog = new Backlog(topic, before.id(), context);
-        if (!backlog.isFull()) {
+        // No quota refuses a repeated Subscribe. Each of the requests that already wait serves as well as this one.
+        if (!backlog.isLarge()) {
             backlog.add(kind, Bytes.EMPTY);
         }
         SubscriptionVersion after = revise(

@@ -41,6 +41,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +52,10 @@ final class SubscriptionSender implements Sender {
     private static final int ANSWER_CHARS_MAX = 1024;
     private static final int CAPTURED_CHARS_MAX = 4096;
 
-    /** Ends the backlog of an endpoint that is too slow ever to catch up. */
+    /** An endpoint that hangs gets few attempts, so its backlog would grow for ever without these two bounds. */
     private static final Duration OVERDUE_MAX = Duration.ofDays(3);
+
+    private static final Duration FAILING_MAX = Duration.ofDays(1);
 
     private final SendingTopic topic;
     private final TabletId tablet;
@@ -61,6 +64,9 @@ final class SubscriptionSender implements Sender {
     private final int rate;
     private final BiFunction<OutboundMessage, Runnable, CompletableFuture<Answer>> protocol;
     private volatile long pausedUntilMillis;
+
+    /** The log time since which every attempt of this sender has failed in a way that is retried. */
+    private final AtomicLong failingSinceMillis = new AtomicLong(Long.MAX_VALUE);
 
     SubscriptionSender(SendingTopic topic, TabletId tablet, SubscriptionVersion subscription) {
         this.topic = topic;
@@ -127,11 +133,22 @@ final class SubscriptionSender implements Sender {
                     nowMillis,
                     beganMillis);
         }
-        CompletableFuture<Answer> answered = nowMillis - delivery.dueMillis() > OVERDUE_MAX.toMillis()
-                ? CompletableFuture.completedFuture(
-                        Answer.refused("it has waited for " + OVERDUE_MAX.toDays() + " days"))
-                : protocol.apply(message, written);
+        CompletableFuture<Answer> answered = isHopeless(delivery, nowMillis)
+                ? CompletableFuture.completedFuture(Answer.refused("it has waited for " + OVERDUE_MAX.toDays()
+                        + " days, and every attempt of the last " + FAILING_MAX.toHours() + " hours has failed"))
+                : protocol.apply(message, written).thenApply(answer -> noted(answer, nowMillis));
         return conclude(delivery, stored, message.id(), answered, nowMillis, beganMillis);
+    }
+
+    private boolean isHopeless(OutboundDelivery delivery, long nowMillis) {
+        return delivery.dueMillis() < nowMillis - OVERDUE_MAX.toMillis()
+                && failingSinceMillis.get() < nowMillis - FAILING_MAX.toMillis();
+    }
+
+    private Answer noted(Answer answer, long nowMillis) {
+        failingSinceMillis.updateAndGet(
+                since -> answer.verdict() == Answer.Verdict.TEMPORARY ? Math.min(since, nowMillis) : Long.MAX_VALUE);
+        return answer;
     }
 
     private CompletableFuture<Sender.Sent> conclude(
@@ -149,13 +166,15 @@ final class SubscriptionSender implements Sender {
             payload.clear();
         }
         return answered.thenCompose(answer -> {
-            if (subscription.subscriber().isHttp() && answer.status() == 429 && answer.pauseMillis() > 0) {
+            boolean pauses = subscription.subscriber().isHttp() && answer.status() == 429 && answer.pauseMillis() > 0;
+            if (pauses) {
                 pausedUntilMillis = topic.parts().clockMillis().getAsLong() + answer.pauseMillis();
             }
             AttemptOutcome outcome = switch (answer.verdict()) {
                 case DELIVERED -> AttemptOutcome.DELIVERED;
                 case CAPTURED -> AttemptOutcome.CAPTURED;
-                case TEMPORARY -> attempt <= retries.retries() ? AttemptOutcome.RETRYING : AttemptOutcome.FAILED;
+                case TEMPORARY ->
+                    pauses || attempt <= retries.retries() ? AttemptOutcome.RETRYING : AttemptOutcome.FAILED;
                 case REFUSED, GONE -> AttemptOutcome.FAILED;
             };
             DeliveryAttempt made = new DeliveryAttempt(

@@ -20,9 +20,11 @@ import io.sluice.node.model.topic.WrittenPolicies;
 import io.sluice.record.v1.NotificationRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The compiled subscriptions of one revision of a topic. */
 final class TopicFanout implements Fanout {
@@ -32,10 +34,10 @@ final class TopicFanout implements Fanout {
 
     TopicFanout(SendingTopic topic, List<SubscriptionVersion> versions) {
         this.topic = topic;
-        versions.forEach(this::addRoute);
+        versions.forEach(version -> addRoute(version, version));
     }
 
-    private void addRoute(SubscriptionVersion version) {
+    private void addRoute(SubscriptionVersion version, SubscriptionVersion current) {
         Subscriber subscriber = version.subscriber();
         Optional<ResourceName> resource =
                 subscriber.isOutside() ? Optional.empty() : TopicArns.subscribed(subscriber.endpoint());
@@ -63,7 +65,7 @@ final class TopicFanout implements Fanout {
                 .setUngrouped(!grouped)
                 .build());
         routes.add(new Route(
-                routes.size(), version, resource, SubscriptionAttributes.deadLetterQueue(version), suffix, grouped));
+                routes.size(), version, resource, SubscriptionAttributes.deadLetterQueue(current), suffix, grouped));
         options.add(new OpenedMessage.Options(
                 filter.isEmpty() ? null : FilterPolicy.parse(filter),
                 !version.attribute(SubscriptionAttributes.SCOPE).isEmpty(),
@@ -79,7 +81,12 @@ final class TopicFanout implements Fanout {
 
     @Override
     public Fanout with(Predicate<SubscriptionVersion> kept, List<SubscriptionVersion> added) {
-        TopicFanout changed = new TopicFanout(topic, added);
+        TopicFanout changed = new TopicFanout(topic, List.of());
+        Map<Long, SubscriptionVersion> current = routes.stream()
+                .map(Route::subscription)
+                .filter(version -> version.until() == Long.MAX_VALUE)
+                .collect(Collectors.toMap(SubscriptionVersion::id, version -> version));
+        added.forEach(version -> changed.addRoute(version, current.getOrDefault(version.id(), version)));
         for (Route route : routes) {
             if (kept.test(route.subscription())) {
                 changed.routes.add(new Route(

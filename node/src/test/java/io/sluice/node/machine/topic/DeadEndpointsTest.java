@@ -18,6 +18,7 @@ import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.AttemptOutcome;
@@ -26,6 +27,7 @@ import io.sluice.node.model.topic.DeliveryAttempt;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.topic.BacklogRow;
 import io.sluice.node.state.topic.TopicTables;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is kept for endpoints that never take their messages. */
 final class DeadEndpointsTest {
@@ -88,21 +92,58 @@ final class DeadEndpointsTest {
         assertThat(storedBytes()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"15, 0", "16, 1"})
+    void aBacklogHasALimitOfItsOwnOnlyInEarlierFormats(int format, int taken) {
+        subscribeWith(format, new BacklogRow(0, 0, 0, 0, 0, 0, Limits.OUTBOUND_BYTES_MAX, 0, 0));
+
+        offer(1);
+
+        assertThat(due(1).deliveries()).hasSize(taken);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 0", "16, 1"})
+    void failuresDisplaceEachOtherOnlyInEarlierFormats(int format, int kept) {
+        subscribeWith(format, new BacklogRow(0, 0, 0, 0, 0, 0, 0, 0, Limits.FAILED_BYTES_MAX));
+        offer(1);
+
+        report(1, AttemptOutcome.FAILED);
+        apply(new TopicCommand.Redeliver(TOPIC, 1, 0, 0));
+
+        assertThat(due(1).deliveries()).hasSize(kept);
+    }
+
+    private void subscribeWith(int format, BacklogRow counters) {
+        machine = Machines.create(PayloadFilter.Maker.UNSEALED, format);
+        subscribe();
+        store.write(tx -> {
+            tx.put(TopicTables.BACKLOGS, new Keys.InResource(TOPIC, 1), counters);
+            return true;
+        });
+    }
+
     private void enqueue() {
+        subscribe();
+        LongStream.rangeClosed(1, ENDPOINTS).forEach(this::offer);
+    }
+
+    private void subscribe() {
         apply(new TopicCommand.Create(TOPIC, new TopicSettings("0", "t", new TreeMap<>()), new TreeMap<>()));
         for (long id = 1; id <= ENDPOINTS; id++) {
             apply(new TopicCommand.Subscribe(
                     TOPIC, new Subscriber("0", "", "sms", "+1555010" + id, ""), new TreeMap<>()));
         }
-        for (long id = 1; id <= ENDPOINTS; id++) {
-            apply(new TopicCommand.Enqueue(
-                    TOPIC,
-                    0,
-                    new DeliveryBatch(
-                            TOPIC,
-                            List.of(new DeliveryItem(1, PAYLOAD, "")),
-                            List.of(new DeliveryTarget(TOPIC, id, suffix(id), false, List.of(0))))));
-        }
+    }
+
+    private void offer(long id) {
+        apply(new TopicCommand.Enqueue(
+                TOPIC,
+                0,
+                new DeliveryBatch(
+                        TOPIC,
+                        List.of(new DeliveryItem(1, PAYLOAD, "")),
+                        List.of(new DeliveryTarget(TOPIC, id, suffix(id), false, List.of(0))))));
     }
 
     private static Bytes suffix(long subscription) {
