@@ -115,7 +115,7 @@ public enum RejectionCode {
     RECORDS_DAMAGED(139),
     CONSUMER_GROUP_MISSING(140),
     CONSUMER_GROUP_EXISTS(141),
-    /** It has members. */
+    /** It has members, or it is a pipe beside which a filter is refused. The detail is its name. */
     CONSUMER_GROUP_IN_USE(142),
     /** The detail names the limit. */
     LIMIT_REACHED(143),

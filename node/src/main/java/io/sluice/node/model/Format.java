@@ -143,6 +143,15 @@ public final class Format {
     /** Only the disk and the quota bound the waiting and the failed deliveries of an outside endpoint. */
     public static final int KEPT_DELIVERIES = SIXTEENTH;
 
+    /** The rules refuse a filter beside another pipe that takes messages from the same queue. */
+    public static final int FILTERS_ALONE = SIXTEENTH;
+
+    /** After a reset, a pipe to a queue has new delivery cursors, so the queue takes earlier records again. */
+    public static final int CURSORS_AFTER_RESETS = SIXTEENTH;
+
+    /** An expired shard stays until the pipes of its stream have passed it, and so have counted what they missed. */
+    public static final int SHARDS_WAIT_FOR_PIPES = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

@@ -98,8 +98,7 @@ final class PipeWorker {
     /** Also reads the settings of the pipe's resource. */
     private CompletableFuture<Boolean> isCurrent(LocatedResource source) {
         if (pipe.owner().isEmpty()) {
-            return services.query(services.step(), source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
-                    .thenApply(all -> all.pipes().stream().anyMatch(this::isUnchanged));
+            return services.pipes(services.step()).thenApply(all -> all.stream().anyMatch(this::isUnchanged));
         }
         PipeOwner owner = pipe.owner().get();
         return services.query(

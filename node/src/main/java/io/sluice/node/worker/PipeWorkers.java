@@ -83,16 +83,20 @@ public final class PipeWorkers {
                 deleted.health().close();
             }
         }
-        pipes.forEach(this::follow);
+        pipes.forEach((key, pipe) ->
+                follow(key, pipe, pipe.rivalAmong(listed.get().pipes()).isPresent()));
     }
 
-    private void follow(Key key, Pipe pipe) {
+    private void follow(Key key, Pipe pipe, boolean hasRival) {
         Running before = running.get(key);
         PipeHealth health = before != null
                 ? before.health()
                 : new PipeHealth(pipe, shared.meters(), services.meters().pipeFailures(), shared.clockNanos());
         health.follow(pipe);
-        if (pipe.isPausedAfterEnds()) {
+        if (hasRival && !pipe.isHalted()) {
+            pauseForRival(pipe);
+        }
+        if (hasRival || pipe.isPausedAfterEnds()) {
             // A paused delivery stream still reads its records, so this pipe must not run at all.
             PipeWorker worker = before != null ? before.worker() : new PipeWorker(shared, pipe, health);
             running.put(key, new Running(worker, health));
@@ -113,6 +117,17 @@ public final class PipeWorkers {
                 var unused = services.execute(new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), error));
             });
         }
+    }
+
+    /** An earlier format has allowed the pair. This node's catalog may be behind, so the leader is asked first. */
+    private void pauseForRival(Pipe pipe) {
+        var pause = new ConsumerCommand.PausePipe(pipe.source(), pipe.group(), true);
+        var reason = new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), Pipe.HAS_RIVAL);
+        var unused = services.pipes(services.step()).thenAccept(all -> {
+            if (all.contains(pipe) && pipe.rivalAmong(all).isPresent()) {
+                var unusedReply = services.execute(pause).thenCompose(paused -> services.execute(reason));
+            }
+        });
     }
 
     /** Lets running calls end for at most so long, and closes the others. Blocks. */

@@ -26,6 +26,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceKind;
@@ -55,6 +56,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,7 +98,11 @@ final class PipeCluster {
     private final PipeNode api;
 
     PipeCluster(long seed) {
-        router = new SimulatedRouter(seed, Machines::create, MemoryReplicaStore::new, (command, reply, rows) -> {});
+        this(seed, Machines::create);
+    }
+
+    PipeCluster(long seed, Supplier<Machine> machines) {
+        router = new SimulatedRouter(seed, machines, MemoryReplicaStore::new, (command, reply, rows) -> {});
         router.form();
         heartbeats = new SimulatedHeartbeats(router);
         Map<TabletId, SimulatedCluster> data = Map.of(ONE, router.tablet(ONE), TWO, router.tablet(TWO));

@@ -35,11 +35,14 @@ public final class Field {
 
     /** Empty if the body is not a JSON object; no policy matches then. */
     public static Optional<Field> ofBody(String body) {
-        return JsonObjects.parse(body).map(object -> {
-            Field root = new Field();
-            root.add(object, false);
-            return root;
-        });
+        return JsonObjects.parse(body).map(Field::of);
+    }
+
+    /** Any JSON value, as Lambda's patterns see a body: a list matches if one of its elements does. */
+    public static Field of(JsonNode body) {
+        Field root = new Field();
+        root.add(body, false);
+        return root;
     }
 
     /** Empty if there are no attributes; no policy matches then. Binary attributes count as absent. */

@@ -282,7 +282,7 @@ final class RowReader {
 
     /** Whoever has paused a pipe knows why. */
     private static boolean isFailing(Pipe pipe) {
-        return !pipe.lastError().isEmpty() && (!pipe.paused() || pipe.isPausedAfterEnds());
+        return !pipe.lastError().isEmpty() && (!pipe.paused() || pipe.isHalted());
     }
 
     private static ResourceLink.Builder toQueue(String type, String name) {

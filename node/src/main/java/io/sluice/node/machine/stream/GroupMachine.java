@@ -71,7 +71,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         }
         Pipe pipe = command.pipe();
         Reply created = pipe.fromQueue()
-                ? createOfQueue(pipe, context)
+                ? FilterRules.refusal(command, context).orElseGet(() -> createOfQueue(pipe, context))
                 : create(new ConsumerCommand.Create(pipe.source(), pipe.group(), command.positions()), context);
         if (created instanceof Reply.Done) {
             context.tx().put(StreamTables.PIPES, new Keys.TextIn(pipe.source(), pipe.group()), pipe);
@@ -131,15 +131,18 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                 .isPresent()) {
             return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, wanted.group());
         }
-        return changePipe(key, pipe -> pipe.withSettingsOf(wanted, command.replacesSecret()), context);
+        return FilterRules.refusal(command, context)
+                .orElseGet(
+                        () -> changePipe(key, pipe -> pipe.withSettingsOf(wanted, command.replacesSecret()), context));
     }
 
     @Override
     public Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
-        return changePipe(
-                new Keys.TextIn(command.source(), command.group()),
-                pipe -> pipe.withState(command.paused(), command.paused() ? pipe.lastError() : ""),
-                context);
+        return FilterRules.refusal(command, context)
+                .orElseGet(() -> changePipe(
+                        new Keys.TextIn(command.source(), command.group()),
+                        pipe -> pipe.withState(command.paused(), command.paused() ? pipe.lastError() : ""),
+                        context));
     }
 
     @Override

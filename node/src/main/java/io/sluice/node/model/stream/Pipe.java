@@ -40,6 +40,10 @@ public record Pipe(
     /** No group of users has such a name. */
     public static final String GROUP_PREFIX = "pipe:";
 
+    /** The last error of a pipe that has a {@linkplain #rivalAmong rival}. */
+    public static final String HAS_RIVAL = "paused, because a filter would delete messages that another pipe of this"
+            + " queue should get; give each pipe a queue of its own, or remove the filters, and then resume it";
+
     private static final int ENDED_STEPS_MAX = 16;
 
     /** The rules compare it, so a change takes a new format. */
@@ -114,6 +118,19 @@ public record Pipe(
     public boolean hasKindOf(Pipe other) {
         return handler.isPresent() == other.handler.isPresent()
                 && link.map(PipeLink::pulls).equals(other.link.map(PipeLink::pulls));
+    }
+
+    /** Another pipe that takes messages from the same queue, if either has a filter, which deletes the other's. */
+    public Optional<Pipe> rivalAmong(List<Pipe> pipes) {
+        return pipes.stream()
+                .filter(other -> other.source.equals(source) && !other.name.equals(name))
+                .filter(other -> takesMessages() && other.takesMessages())
+                .filter(other -> !filterPolicy.isEmpty() || !other.filterPolicy.isEmpty())
+                .findFirst();
+    }
+
+    private boolean takesMessages() {
+        return fromQueue && !link.map(PipeLink::pulls).orElse(false);
     }
 
     /** The format that its settings need. */
@@ -211,6 +228,11 @@ public record Pipe(
     /** Whether {@link #afterEndAt} has paused it, and no user. */
     public boolean isPausedAfterEnds() {
         return paused && lastError.equals(ENDED_TWICE);
+    }
+
+    /** Whether the cluster has paused it, and no user. */
+    public boolean isHalted() {
+        return isPausedAfterEnds() || (paused && lastError.equals(HAS_RIVAL));
     }
 
     private Pipe withEndedSteps(List<Long> steps) {

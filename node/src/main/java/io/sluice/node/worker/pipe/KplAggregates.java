@@ -31,6 +31,10 @@ public final class KplAggregates {
                         .build());
     }
 
+    static boolean resemblesOne(ShardRecord record) {
+        return record.getData().startsWith(MAGIC);
+    }
+
     private static Optional<KplAggregate> parse(ByteString data) {
         int end = data.size() - DIGEST_BYTES;
         if (end <= MAGIC.size() || !data.startsWith(MAGIC)) {

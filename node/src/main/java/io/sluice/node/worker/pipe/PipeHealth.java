@@ -81,9 +81,8 @@ public final class PipeHealth implements AutoCloseable {
     /** A paused pipe is not stuck, unless the cluster has paused it: nobody would notice that. */
     public synchronized void follow(Pipe pipe) {
         paused = pipe.paused();
-        haltedSinceNanos = pipe.isPausedAfterEnds()
-                ? OptionalLong.of(haltedSinceNanos.orElseGet(clockNanos))
-                : OptionalLong.empty();
+        haltedSinceNanos =
+                pipe.isHalted() ? OptionalLong.of(haltedSinceNanos.orElseGet(clockNanos)) : OptionalLong.empty();
     }
 
     synchronized void record(Outcome outcome) {

@@ -65,6 +65,7 @@ public final class QueueSource implements Source<Message> {
     private final MessageView view;
     private final PipeLeases leases;
     private final RecordFilter filter;
+    private final FilteredMessages filtered;
     private final Set<RetriedCommand> polls = new LinkedHashSet<>();
     private final Deque<Received> ready = new ArrayDeque<>();
     private Runnable changed = () -> {};
@@ -88,6 +89,7 @@ public final class QueueSource implements Source<Message> {
         this.view = shared.viewOfAll();
         this.filter = RecordFilter.of(context.pipe());
         this.leases = new PipeLeases(context, shared);
+        this.filtered = new FilteredMessages(context, leases);
     }
 
     @Override
@@ -221,7 +223,6 @@ public final class QueueSource implements Source<Message> {
         changed.run();
     }
 
-    /** Deletes what the filter does not pass, as Lambda does. */
     private void addPassing(List<Shown> messages, MemoryBudget.Reservation memory) {
         List<Shown> passing = new ArrayList<>();
         List<Receipt> others = new ArrayList<>();
@@ -232,7 +233,7 @@ public final class QueueSource implements Source<Message> {
                 others.add(receipt(one));
             }
         }
-        var unused = leases.settle(others, Outcome.delivered(others.size()));
+        filtered.delete(others);
         if (passing.isEmpty()) {
             memory.close();
             return;

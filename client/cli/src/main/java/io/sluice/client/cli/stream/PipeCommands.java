@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
         })
 public final class PipeCommands implements Runnable {
     private static final String FILTER =
-            "Pipe only JSON that matches this filter policy of SNS: JSON or @FILE. A queue's other messages are deleted.";
+            "Pipe only JSON that matches this filter policy of SNS: JSON or @FILE. A queue's other messages are"
+                    + " deleted, so the queue can have no second pipe.";
 
     @Spec
     private CommandSpec spec;

@@ -6,6 +6,7 @@ import io.sluice.api.v1.StartingPosition;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
@@ -33,6 +34,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
 import java.time.Duration;
@@ -169,6 +171,12 @@ public record GroupServices(
             ApiCall call, LocatedResource stream, ConsumerQuery query, Class<R> type) {
         return routing.query(call, TabletId.CATALOG, query)
                 .thenApply(reply -> StreamErrors.expect(type, reply, stream.name()));
+    }
+
+    /** All pipes of the cluster, from the leader of the catalog. */
+    public CompletableFuture<List<Pipe>> pipes(ApiCall call) {
+        return routing.query(call, TabletId.CATALOG, new ConsumerQuery.ListPipes())
+                .thenApply(reply -> ((ConsumerReply.Pipes) reply).pipes());
     }
 
     /** Where a new group begins in each shard. */

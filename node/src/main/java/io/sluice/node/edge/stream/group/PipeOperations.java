@@ -11,10 +11,7 @@ import io.sluice.api.v1.SetPipePausedResponse;
 import io.sluice.api.v1.StreamPipe;
 import io.sluice.api.v1.UpdatePipeRequest;
 import io.sluice.api.v1.UpdatePipeResponse;
-import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
-import io.sluice.node.command.ConsumerQuery;
-import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
@@ -25,6 +22,8 @@ import io.sluice.node.edge.filter.InvalidFilterException;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.machine.stream.FilterRules;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -74,15 +73,15 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     }
 
     /** A caller may send back the secret that it has listed, which needs no newer format. */
-    private CompletableFuture<Command> updating(ApiCall call, LocatedResource source, StreamPipe given) {
+    private CompletableFuture<ConsumerCommand> updating(ApiCall call, LocatedResource source, StreamPipe given) {
         Pipe wanted = stored(source, given);
         if (given.getSigningSecret().isEmpty()) {
             return CompletableFuture.completedFuture(new ConsumerCommand.UpdatePipe(wanted, false));
         }
-        return services.query(call, source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+        return services.pipes(call)
                 .thenApply(all -> new ConsumerCommand.UpdatePipe(
                         wanted,
-                        all.pipes().stream()
+                        all.stream()
                                 .noneMatch(pipe -> pipe.source().equals(source.id())
                                         && pipe.name().equals(wanted.name())
                                         && pipe.secret().equals(wanted.secret()))));
@@ -111,10 +110,9 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
             shared.requireHandlerPermission(call);
         }
         return source(call, request.getStreamName(), request.getSourceQueueName())
-                .thenCompose(source -> services.query(
-                                call, source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+                .thenCompose(source -> services.pipes(call)
                         .thenApply(all -> ListPipesResponse.newBuilder()
-                                .addAllPipes(all.pipes().stream()
+                                .addAllPipes(all.stream()
                                         .filter(pipe -> pipe.source().equals(source.id())
                                                 && pipe.owner().isEmpty())
                                         .map(pipe -> shown(pipe, request.getWithSecrets()))
@@ -208,18 +206,33 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     }
 
     private CompletableFuture<Reply> change(
-            ApiCall call, LocatedResource source, String requestId, ApiOperation operation, Command command) {
+            ApiCall call, LocatedResource source, String requestId, ApiOperation operation, ConsumerCommand command) {
         return services.parts()
                 .ids()
                 .of(call, requestId, operation, source.name())
-                .compose(id -> services.routing().execute(call, TabletId.CATALOG, id.only(), command))
+                .compose(id -> refusalBeforeTheUpgrade(call, command)
+                        .thenCompose(refusal -> refusal.map(CompletableFuture::completedFuture)
+                                .orElseGet(
+                                        () -> services.routing().execute(call, TabletId.CATALOG, id.only(), command))))
                 .thenApply(reply -> expectDone(reply, source.name()));
+    }
+
+    /** Until the rules check filters, two calls that race can both succeed. The workers then pause both pipes. */
+    private CompletableFuture<Optional<Reply>> refusalBeforeTheUpgrade(ApiCall call, ConsumerCommand command) {
+        return services.routing().format(TabletId.CATALOG) >= Format.FILTERS_ALONE
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : services.pipes(call).thenApply(pipes -> FilterRules.refusal(command, pipes));
     }
 
     private static Reply expectDone(Reply reply, ResourceName source) {
         StreamErrors.require(
                 !StreamErrors.isRejected(reply, RejectionCode.ATTRIBUTE_INVALID),
                 "A pipe keeps its kind: to a queue, to a handler, a pull or a push. Delete the pipe first.");
+        if (reply instanceof Reply.Rejected rival && rival.code() == RejectionCode.CONSUMER_GROUP_IN_USE) {
+            throw StreamErrors.invalid("A pipe with a filter must be the only one that takes messages from its queue,"
+                    + " because it deletes those that do not match. Queue " + source.name() + " also has the pipe "
+                    + rival.detail() + ". Give each pipe a queue of its own, or remove the filters.");
+        }
         if (source.kind() == ResourceKind.QUEUE && StreamErrors.isRejected(reply, RejectionCode.RESOURCE_MISSING)) {
             throw GroupServices.missingQueue(source.name());
         }
