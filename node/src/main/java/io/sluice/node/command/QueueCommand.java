@@ -146,16 +146,14 @@ public sealed interface QueueCommand extends Command {
 
         @Override
         public int formatMin() {
-            return ignoresLimits ? Format.QUOTAS : stopGroupAtFailure ? Format.STOPPED_GROUPS : Format.FIRST;
+            int format = ignoresLimits ? Format.QUOTAS : stopGroupAtFailure ? Format.STOPPED_GROUPS : Format.FIRST;
+            return messages.stream().anyMatch(Outgoing::hasFormerKey) ? Format.FORMER_KEYS : format;
         }
 
         @Override
         public void addedMessages(ObjIntConsumer<ResourceId> consumer) {
-            int prompt = 0;
-            for (Outgoing message : messages) {
-                prompt += message.delayMillis().orElse(0) == 0 ? 1 : 0;
-            }
-            consumer.accept(queue, prompt);
+            consumer.accept(
+                    queue, (int) messages.stream().filter(Outgoing::isPrompt).count());
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeliverySettings;
 import io.sluice.node.model.queue.GroupEntry;
 import io.sluice.node.model.queue.GroupPolicy;
@@ -82,6 +83,7 @@ public sealed interface QueueReply extends Reply {
      *     the tablet's rows contain them
      * @param origin present if the message was sent to another queue
      * @param unseen how many of the earlier leases do not count as receives
+     * @param endMillis when its own lifetime ends; 0 if it has none. The leader adds this and the priority.
      */
     record ReceivedOne(
             long sequence,
@@ -91,7 +93,32 @@ public sealed interface QueueReply extends Reply {
             @Proto(readBy = "slice") Bytes payload,
             Optional<MessageOrigin> origin,
             Optional<MessageOrigin> movedAs,
-            long unseen) {
+            long unseen,
+            long endMillis,
+            @Proto(absent = "" + Limits.PRIORITY_DEFAULT) int priority) {
+        /** Without a lifetime or a priority. */
+        public ReceivedOne(
+                long sequence,
+                long lease,
+                long firstReceivedMillis,
+                long sentMillis,
+                Bytes payload,
+                Optional<MessageOrigin> origin,
+                Optional<MessageOrigin> movedAs,
+                long unseen) {
+            this(
+                    sequence,
+                    lease,
+                    firstReceivedMillis,
+                    sentMillis,
+                    payload,
+                    origin,
+                    movedAs,
+                    unseen,
+                    0,
+                    Limits.PRIORITY_DEFAULT);
+        }
+
         public ReceivedOne(
                 long sequence,
                 long lease,

@@ -137,6 +137,12 @@ public final class Format {
     /** Adds the features below. */
     public static final int SIXTEENTH = 16;
 
+    /** A send can name a former idempotency key, so that a link's key can name its source and its content. */
+    public static final int FORMER_KEYS = SIXTEENTH;
+
+    /** New plans of a delivery send every value that can be misread under the error prefix. */
+    public static final int STRICT_VALUES = SIXTEENTH;
+
     /** The run of a recurring schedule waits while its queue is full, instead of being skipped. */
     public static final int WAITING_RUNS = SIXTEENTH;
 

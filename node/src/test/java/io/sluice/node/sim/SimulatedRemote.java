@@ -14,6 +14,7 @@ import io.sluice.node.worker.outbound.HttpResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +36,9 @@ final class SimulatedRemote {
 
     /** Changes each response, as another kind of server would word it. */
     UnaryOperator<String> wording = UnaryOperator.identity();
+
+    /** Changes each request, so that the server does not know a part of it. */
+    UnaryOperator<String> reading = UnaryOperator.identity();
 
     private final PipeNode server;
 
@@ -88,7 +92,10 @@ final class SimulatedRemote {
         try {
             JsonFormat.parser()
                     .merge(
-                            renamed(JSON.readTree(body), false, Ascii::toLowerCase)
+                            renamed(
+                                            JSON.readTree(reading.apply(new String(body, StandardCharsets.UTF_8))),
+                                            false,
+                                            Ascii::toLowerCase)
                                     .toString(),
                             request);
         } catch (IOException e) {

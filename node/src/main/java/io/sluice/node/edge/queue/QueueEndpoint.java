@@ -112,7 +112,12 @@ public final class QueueEndpoint implements ServiceEndpoint {
         CallIds ids = parts.ids();
         MessageValidator validator = new MessageValidator(digests, parts.cipher());
         MessageView.Maker views = new MessageView.Maker(
-                parts.receipts(), digests, parts.addresses(), routing.messageIds(), parts.cipher());
+                parts.receipts(),
+                digests,
+                parts.addresses(),
+                routing.messageIds(),
+                parts.cipher(),
+                parts.clockMillis());
         this.callers = parts.callers();
         this.audit = parts.audit();
         this.receipts = parts.receipts();

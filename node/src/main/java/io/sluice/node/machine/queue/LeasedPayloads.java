@@ -6,10 +6,15 @@ import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
+import io.sluice.node.state.queue.FifoEntryRow;
+import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.MessageRow;
+import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.queue.Rank;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +51,7 @@ final class LeasedPayloads {
     private static Received read(View view, ResourceId queue, Received leased, long bytesMax) {
         List<ReceivedOne> all = leased.messages();
         List<ReceivedOne> filled = new ArrayList<>(all.size());
+        boolean lifetimes = !all.isEmpty() && hasLifetimes(view, queue);
         int next = 0;
         for (long bytes = 0; next < all.size() && bytes < Limits.RECEIVED_BYTES_MAX; next++) {
             ReceivedOne one = all.get(next);
@@ -56,19 +62,38 @@ final class LeasedPayloads {
                 if (bytes > bytesMax) {
                     break;
                 }
-                filled.add(new ReceivedOne(
-                        one.sequence(),
-                        one.lease(),
-                        one.firstReceivedMillis(),
-                        row.sentMillis(),
-                        row.payload(),
-                        row.origin(),
-                        row.movedAs(),
-                        one.unseen()));
+                filled.add(filled(view, new Keys.InResource(queue, one.sequence()), one, row, lifetimes));
             }
         }
         List<ReceivedOne> omitted = all.subList(next, all.size());
         return new Received(filled, leased.reason(), omitted, nextReadBytes(view, queue, omitted));
+    }
+
+    private static boolean hasLifetimes(View view, ResourceId queue) {
+        return view.get(QueueTables.STATES, new Keys.OfResource(queue))
+                .filter(state -> state.lifetimes().count() > 0)
+                .isPresent();
+    }
+
+    /** Reads the state only of a message that may have a lifetime or a priority. */
+    private static ReceivedOne filled(
+            View view, Keys.InResource key, ReceivedOne one, MessageRow row, boolean lifetimes) {
+        boolean held = (one.sequence() & (QueueTables.DELAYED_SPACE | QueueTables.ARRIVED_SPACE)) != 0;
+        Optional<MessageStateRow> state = held ? view.get(QueueTables.MESSAGE_STATES, key) : Optional.empty();
+        MessageHistory history = state.map(MessageStateRow::history)
+                .or(() -> lifetimes ? view.get(FifoTables.ENTRIES, key).map(FifoEntryRow::history) : Optional.empty())
+                .orElse(MessageHistory.PLAIN);
+        return new ReceivedOne(
+                one.sequence(),
+                one.lease(),
+                one.firstReceivedMillis(),
+                row.sentMillis(),
+                row.payload(),
+                row.origin(),
+                row.movedAs(),
+                one.unseen(),
+                history.endMillis(),
+                state.map(MessageStateRow::rank).orElse(Rank.PLAIN).priority());
     }
 
     private static long nextReadBytes(View view, ResourceId queue, List<ReceivedOne> omitted) {

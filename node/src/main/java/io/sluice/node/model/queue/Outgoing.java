@@ -72,4 +72,13 @@ public record Outgoing(
     public Outgoing(Bytes payload, int sizeBytes, OptionalLong delayMillis) {
         this(payload, sizeBytes, delayMillis, "", "", false);
     }
+
+    /** Whether it has no delay of its own. */
+    public boolean isPrompt() {
+        return delayMillis.orElse(0) == 0;
+    }
+
+    public boolean hasFormerKey() {
+        return key.filter(IdempotencyKey::hasFormerKey).isPresent();
+    }
 }

@@ -6,6 +6,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.queue.message.CopyTerms;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
@@ -21,30 +22,38 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Sends the messages of a link to its target. A message fails, and so uses up an attempt, only if the target rejects
- * that message itself; an outage of any length costs none. Confined to the pipe's executor.
+ * Sends the messages of a link to its target. A message is delivered only if the target lists it as successful. It
+ * fails, and so uses up an attempt, only if the target rejects that message itself; an outage of any length costs none.
+ * Confined to the pipe's executor.
  */
 final class LinkSink implements Sink<Message> {
     /** What every server takes in one batch. A larger message goes alone. */
     private static final int CALL_BYTES_MAX = 240 << 10;
 
+    private static final String MISMATCH = ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH.queryCode();
+
     /** Errors that blame a message. Any other may be an outage, which must not make dead letters of a backlog. */
     private static final Predicate<String> BLAMES_MESSAGE = Pattern.compile(
-                    "Invalid(Parameter|Message|Attribute).*|.*BatchRequestTooLong|RequestEntityTooLarge")
+                    "Invalid(Parameter|Message|Attribute).*|.*BatchRequestTooLong|RequestEntityTooLarge|" + MISMATCH)
             .asMatchPredicate();
 
     /** A target that stores the other entries of a call gives these for its own state. */
     private static final Predicate<String> BLAMES_TARGET =
             Pattern.compile("(?i)limit|throttl|kms|storage").asPredicate();
 
+    /** How release 0.4.0 refuses the terms of a copy. */
+    private static final String UNKNOWN_TERMS = "system attribute name '" + CopyTerms.PREFIX;
+
+    private final MessageCopies copies;
     private final LinkTarget target;
     private final boolean fifo;
     private final Executor serial;
     private final CallWindow window;
 
-    LinkSink(PipeContext context, LinkTarget target) {
+    LinkSink(PipeContext context, String source, LinkTarget target) {
         this.target = target;
         this.fifo = context.source().isFifo();
+        this.copies = new MessageCopies(source, fifo);
         this.serial = context.serial();
         this.window = new CallWindow(context.clockNanos());
     }
@@ -64,6 +73,10 @@ final class LinkSink implements Sink<Message> {
     /** Invariant: in a FIFO queue no message is sent after an earlier one of its group that is not stored. */
     private final class Delivery {
         private final List<SendMessageBatchRequestEntry> unsent = new ArrayList<>();
+
+        /** For each message, the forms of its copy that are left to try after the one in {@code unsent}. */
+        private final List<List<SendMessageBatchRequestEntry>> laterForms = new ArrayList<>();
+
         private final List<Outcome.Result> results;
         private final Set<String> stoppedGroups = new HashSet<>();
         private boolean singly;
@@ -71,7 +84,11 @@ final class LinkSink implements Sink<Message> {
         private String error = "";
 
         Delivery(List<Message> messages) {
-            messages.forEach(message -> unsent.add(MessageCopies.of(message, unsent.size(), fifo)));
+            for (Message message : messages) {
+                List<SendMessageBatchRequestEntry> forms = new ArrayList<>(copies.of(message, unsent.size()));
+                unsent.add(forms.remove(0));
+                laterForms.add(forms);
+            }
             results = new ArrayList<>(Collections.nCopies(messages.size(), Outcome.Result.RETURNED));
         }
 
@@ -126,8 +143,13 @@ final class LinkSink implements Sink<Message> {
                     .orElse(BatchResultErrorEntry.newBuilder()
                             .setMessage("its response has no such entry")
                             .build());
-            if (failed.getCode().equals(ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH.queryCode())) {
-                settle(entry, Outcome.Result.DELIVERED); // the key is the message's own id
+            List<SendMessageBatchRequestEntry> forms = laterForms.get(Integer.parseInt(entry.getId()));
+            boolean unknownTerms = failed.getMessage().contains(UNKNOWN_TERMS);
+            if (unknownTerms) {
+                forms.replaceAll(MessageCopies::withoutTerms);
+            }
+            if (!forms.isEmpty() && (unknownTerms || failed.getCode().equals(MISMATCH))) {
+                unsent.set(unsent.indexOf(entry), forms.remove(0));
             } else if (!target.stopsGroups() || !failed.getMessage().equals(BatchRules.EARLIER_ENTRY_FAILED)) {
                 boolean singledOut = failed.getSenderFault()
                         && response.getSuccessfulCount() > 0

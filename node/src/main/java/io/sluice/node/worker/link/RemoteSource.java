@@ -202,6 +202,7 @@ final class RemoteSource implements Source<Message> {
     private final class Leased implements Batch<Message> {
         private final MemoryBudget.Reservation memory;
         private final long bytes;
+        private final long receivedNanos = context.nowNanos();
 
         /** Those that are not delivered yet. */
         private List<Message> messages;
@@ -244,7 +245,10 @@ final class RemoteSource implements Source<Message> {
 
         @Override
         public List<Message> takeItems() {
-            return messages;
+            long waitedMillis = TimeUnit.NANOSECONDS.toMillis(context.nowNanos() - receivedNanos);
+            return messages.stream()
+                    .map(message -> MessageCopies.after(waitedMillis, message))
+                    .toList();
         }
 
         @Override

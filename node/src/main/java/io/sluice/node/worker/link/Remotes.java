@@ -61,8 +61,9 @@ public record Remotes(
     }
 
     public Sink<Message> newSink(PipeContext context, PipeLink link) {
-        return new LinkSink(
-                context, link.pulls() ? new LocalTarget(context, queues.sends(), link) : open(context, link));
+        return link.pulls()
+                ? new LinkSink(context, link.address(), new LocalTarget(context, queues.sends(), link))
+                : new LinkSink(context, context.pipe().sourceName(), open(context, link));
     }
 
     private RemoteQueue open(PipeContext context, PipeLink link) {

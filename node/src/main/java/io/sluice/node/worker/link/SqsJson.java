@@ -7,6 +7,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
+import io.sluice.node.edge.queue.message.ExtensionAttributes;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -55,8 +56,9 @@ final class SqsJson {
                 .build();
     }
 
-    /** @param withKey whether the server takes the idempotency key, as an attribute */
-    static void write(SendMessageBatchRequestEntry entry, boolean withKey, ObjectNode json) {
+    /** @param withKey whether the server is a Sluice, which takes the idempotency key and the terms of a copy */
+    static void write(SendMessageBatchRequestEntry given, boolean withKey, ObjectNode json) {
+        SendMessageBatchRequestEntry entry = withKey ? given : MessageCopies.withoutTerms(given);
         json.put("Id", entry.getId()).put("MessageBody", entry.getMessageBody());
         if (entry.hasDelaySeconds()) {
             json.put("DelaySeconds", entry.getDelaySeconds());
@@ -69,7 +71,7 @@ final class SqsJson {
         }
         Map<String, MessageAttributeValue> attributes = new TreeMap<>(entry.getMessageAttributesMap());
         if (withKey) {
-            attributes.put(MessageCopies.KEY_ATTRIBUTE, MessageCopies.text(entry.getIdempotencyKey()));
+            attributes.put(ExtensionAttributes.KEY, MessageCopies.text(entry.getIdempotencyKey()));
         }
         attributes.forEach((name, value) ->
                 write(value, json.withObjectProperty("MessageAttributes").putObject(name)));

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.api.v1.BatchResultErrorEntry;
 import io.sluice.api.v1.SendMessageBatchRequest;
+import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
 import java.util.List;
@@ -50,6 +52,30 @@ final class ExtensionsTest {
             assertThat(message.key()).map(IdempotencyKey::key).contains("k");
             assertThat(message.ttlMillis()).hasValue(60_000);
         });
+    }
+
+    @Test
+    void aKeyIsNoPartOfItsMessage() {
+        send(message("jobs"));
+        send(message("jobs", "sluice.idempotencyKey=k"));
+
+        assertThat(sent().get(1).payload()).isEqualTo(sent().get(0).payload());
+        assertThat(sent().get(1).sizeBytes()).isEqualTo(sent().get(0).sizeBytes());
+    }
+
+    @Test
+    void onlyACopyWithAFormerKeyNeedsTheFormatForThem() {
+        SendMessageBatchRequest.Builder batch =
+                SendMessageBatchRequest.newBuilder().setQueueUrl("jobs");
+        SendMessageBatchRequestEntry.Builder entry =
+                batch.addEntriesBuilder().setId("e").setMessageBody("m").setIdempotencyKey("id");
+        var unused = api.queues.sendMessageBatch(batch.build());
+        entry.putMessageSystemAttributes("sluice.copyKey", QueueApi.string("digest"));
+        unused = api.queues.sendMessageBatch(batch.build());
+
+        assertThat(api.router.executed(QueueCommand.Send.class))
+                .extracting(one -> one.command().formatMin())
+                .containsExactly(Format.FIRST, Format.FORMER_KEYS);
     }
 
     @Test

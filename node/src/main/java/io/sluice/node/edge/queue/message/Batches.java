@@ -66,6 +66,9 @@ final class Batches {
             bytes += bytes(entry.getMessageBody());
             for (Map.Entry<String, MessageAttributeValue> attribute :
                     entry.getMessageAttributesMap().entrySet()) {
+                if (attribute.getKey().equals(ExtensionAttributes.KEY)) {
+                    continue;
+                }
                 MessageAttributeValue value = attribute.getValue();
                 bytes += bytes(attribute.getKey())
                         + bytes(value.getDataType())

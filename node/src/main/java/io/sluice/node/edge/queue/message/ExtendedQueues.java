@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue.message;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.call.ApiCall;
@@ -13,6 +14,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.raft.api.ProposeFailure;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,11 +62,23 @@ public final class ExtendedQueues {
         if (known != null && Math.abs(clockMillis.getAsLong() - known.nowMillis) < KEPT_MILLIS) {
             return CompletableFuture.completedFuture(Optional.of(extensions(known.contentBasedDeduplication)));
         }
+        return attributes(call, queue).thenApply(attributes -> note(queue, attributes));
+    }
+
+    /** Queries the queue only if an entry needs that. */
+    CompletableFuture<CopyTerms.Target> target(
+            ApiCall call, LocatedResource queue, List<SendMessageBatchRequestEntry> entries) {
+        CompletableFuture<Map<String, String>> settings = entries.stream().anyMatch(CopyTerms::needsSettings)
+                ? attributes(call, queue)
+                : CompletableFuture.completedFuture(Map.of());
+        return settings.thenApply(found ->
+                new CopyTerms.Target(found, queue.isFifo(), routing.format(queue.tablet()) >= Format.FORMER_KEYS));
+    }
+
+    private CompletableFuture<Map<String, String>> attributes(ApiCall call, LocatedResource queue) {
         return routing.query(call, queue.tablet(), new QueueQuery.DescribeQueue(queue.id()))
-                .thenApply(reply -> note(
-                        queue,
-                        QueueRouting.expect(QueueReply.QueueDescribed.class, reply, queue.name())
-                                .attributes()));
+                .thenApply(reply -> QueueRouting.expect(QueueReply.QueueDescribed.class, reply, queue.name())
+                        .attributes());
     }
 
     private Optional<Extensions> note(LocatedResource queue, Map<String, String> attributes) {

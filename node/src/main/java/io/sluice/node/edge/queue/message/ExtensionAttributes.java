@@ -15,15 +15,20 @@ import java.util.Set;
 
 /**
  * The message attributes by which users of AWS's SDKs ask for Sluice's own features, on a queue with {@code
- * Extensions}. They stay on the message, because SDKs check the digest of all attributes.
+ * Extensions}. They stay on the message, except for the key.
  *
  * @param idempotencyKey empty if there is none
  */
-record ExtensionAttributes(
+public record ExtensionAttributes(
         OptionalInt priority, String idempotencyKey, OptionalInt ttlSeconds, OptionalLong deliverAtMillis) {
+    /**
+     * It belongs to one send, and no consumer gets it, also where it is stored. Otherwise a message that is sent again
+     * as it was received would count as a repeat.
+     */
+    public static final String KEY = "sluice.idempotencyKey";
+
     private static final String PREFIX = "sluice.";
     private static final String PRIORITY = PREFIX + "priority";
-    private static final String KEY = PREFIX + "idempotencyKey";
     private static final String TIME_TO_LIVE = PREFIX + "timeToLive";
     private static final String DELIVER_AT = PREFIX + "deliverAt";
     private static final List<String> NAMES = List.of(DELIVER_AT, KEY, PRIORITY, TIME_TO_LIVE);

@@ -164,7 +164,7 @@ public final class MessageValidator {
                         entry.getMessageBody(),
                         delay,
                         entry.getMessageAttributesMap(),
-                        entry.getMessageSystemAttributesMap(),
+                        CopyTerms.others(entry),
                         entry.getMessageDeduplicationId(),
                         entry.getMessageGroupId(),
                         fifo,
@@ -271,7 +271,8 @@ public final class MessageValidator {
             return Validated.bad(QueueErrors.characters());
         }
         byte[] body = given.body().getBytes(StandardCharsets.UTF_8);
-        long sizeBytes = (long) body.length + UserAttribute.sizeBytes(attributes);
+        List<UserAttribute> kept = withoutKey(attributes, given);
+        long sizeBytes = (long) body.length + UserAttribute.sizeBytes(kept);
         if (sizeBytes > MESSAGE_BYTES_MAX) {
             String limit = Integer.toString(MESSAGE_BYTES_MAX);
             return Validated.bad(
@@ -284,21 +285,16 @@ public final class MessageValidator {
         boolean byContent = given.fifo() && given.deduplicationId().isEmpty();
         String deduplicationId = byContent ? digests.deduplicationId(body) : given.deduplicationId();
         Bytes payload = cipher.encrypt(Payloads.encode(
-                body,
-                bodyMd5,
-                UserAttributes.stored(attributes),
-                trace,
-                given.senderId(),
-                given.groupId(),
-                deduplicationId));
+                body, bodyMd5, UserAttributes.stored(kept), trace, given.senderId(), given.groupId(), deduplicationId));
         OptionalLong delayMillis = given.delaySeconds().isPresent() && !given.fifo()
                 ? OptionalLong.of(given.delaySeconds().getAsLong() * 1000)
                 : OptionalLong.empty();
         SendOptions terms = given.terms();
         Optional<IdempotencyKey> key = Optional.empty();
         if (!terms.key().isEmpty()) {
-            Bytes content = Payloads.encode(
-                    body, bodyMd5, compared(attributes, given), "", "", given.groupId(), given.deduplicationId());
+            String comparedId = terms.comparedDeduplicationId(given.deduplicationId());
+            Bytes content =
+                    Payloads.encode(body, bodyMd5, compared(attributes, given), "", "", given.groupId(), comparedId);
             key = terms.sealed(content, delayMillis, given.priority(), digests);
         }
         Outgoing outgoing = new Outgoing(
@@ -317,6 +313,14 @@ public final class MessageValidator {
                 attributes.isEmpty() ? "" : digests.ofAttributes(attributes),
                 trace.isEmpty() ? "" : digests.ofAttributes(TraceHeader.asAttributes(given.systemAttributes())),
                 dueMillis));
+    }
+
+    private static List<UserAttribute> withoutKey(List<UserAttribute> attributes, Given given) {
+        return given.terms().keyFromAttribute()
+                ? attributes.stream()
+                        .filter(attribute -> !attribute.name().equals(ExtensionAttributes.KEY))
+                        .toList()
+                : attributes;
     }
 
     /** What must be the same when a key is used again. Instrumented SDKs give each attempt a new trace context. */

@@ -18,6 +18,7 @@ import io.sluice.record.v1.AttributeRecord;
 import io.sluice.record.v1.PayloadRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** Converts received messages into API responses, with the attributes that one receiver has requested. */
 public final class MessageView {
@@ -28,6 +29,7 @@ public final class MessageView {
     private final AttributeFilter filter;
     private final PayloadCipher cipher;
     private final QueueAddresses addresses;
+    private final LongSupplier clockMillis;
 
     private MessageView(Maker maker, SystemAttributes system, AttributeFilter filter) {
         this.receipts = maker.receipts();
@@ -37,11 +39,17 @@ public final class MessageView {
         this.system = system;
         this.filter = filter;
         this.cipher = maker.cipher();
+        this.clockMillis = maker.clockMillis();
     }
 
     /** Creates views from services that all views of this node share. */
     public record Maker(
-            Receipts receipts, Digests digests, QueueAddresses addresses, MessageIds ids, PayloadCipher cipher) {
+            Receipts receipts,
+            Digests digests,
+            QueueAddresses addresses,
+            MessageIds ids,
+            PayloadCipher cipher,
+            LongSupplier clockMillis) {
         /** Creates the view for a receiver that requests these attributes. */
         public Validated<MessageView> view(List<String> system, List<String> formerSystem, List<String> user) {
             return SystemAttributes.of(system, formerSystem)
@@ -88,6 +96,7 @@ public final class MessageView {
                 .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
                 .setBodyBytes(payload.getBody());
         system.write(received, payload, locatedQueue.name(), addresses, ids, message);
+        system.writeCopyTerms(received, clockMillis, message);
         if (!filter.isNone() && payload.getAttributesCount() > 0) {
             writeAttributes(payload.getAttributesList(), message);
         }
@@ -99,7 +108,7 @@ public final class MessageView {
     private void writeAttributes(List<AttributeRecord> records, Message.Builder message) {
         List<UserAttribute> shown = new ArrayList<>(records.size());
         for (AttributeRecord record : records) {
-            if (filter.wants(record.getName())) {
+            if (filter.wants(record.getName()) && !record.getName().equals(ExtensionAttributes.KEY)) {
                 shown.add(Payloads.attribute(record));
                 message.putMessageAttributes(record.getName(), value(record));
             }

@@ -93,7 +93,9 @@ public final class SendOperations {
             return ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
                     .compose(id -> extendedQueues
                             .of(call, queue, extendable)
-                            .thenCompose(extensions -> sendBatch(call, queue, id, request, extensions)));
+                            .thenCompose(extensions -> extendedQueues
+                                    .target(call, queue, entries)
+                                    .thenCompose(target -> sendBatch(call, queue, id, request, extensions, target))));
         });
     }
 
@@ -127,7 +129,8 @@ public final class SendOperations {
             LocatedResource queue,
             CallId id,
             SendMessageBatchRequest request,
-            Optional<ExtendedQueues.Extensions> extensions) {
+            Optional<ExtendedQueues.Extensions> extensions,
+            CopyTerms.Target target) {
         List<SendMessageBatchRequestEntry> entries = request.getEntriesList();
         boolean stopsGroups = queue.isFifo() && request.getStopGroupAtFailure();
         SendMessageBatchResponse.Builder response =
@@ -136,10 +139,12 @@ public final class SendOperations {
         List<ValidatedMessage> good = new ArrayList<>(entries.size());
         Set<String> stopped = new HashSet<>();
         for (int i = 0; i < entries.size(); i++) {
-            String name = entries.get(i).getId();
-            String group = entries.get(i).getMessageGroupId();
-            Validated<ValidatedMessage> result =
-                    validator.of(call.account(), entries.get(i), i + 1, queue.isFifo(), extensions);
+            SendMessageBatchRequestEntry entry = entries.get(i);
+            String name = entry.getId();
+            String group = entry.getMessageGroupId();
+            Validated<ValidatedMessage> result = validator
+                    .of(call.account(), entry, i + 1, queue.isFifo(), extensions)
+                    .then(message -> CopyTerms.apply(entry, message, target));
             if (stopsGroups && stopped.contains(group)) {
                 response.addFailed(BatchRules.failed(name, QueueErrors.invalid(BatchRules.EARLIER_ENTRY_FAILED)));
             } else if (result instanceof Validated.Good<ValidatedMessage> message) {

@@ -23,17 +23,19 @@ import org.jspecify.annotations.Nullable;
  * @param scheduleFingerprint further content that must match when a key is reused, such as the time of a schedule;
  *     empty for a send
  * @param keyFromAttribute whether the key is one of the {@link ExtensionAttributes}
+ * @param linkCopy whether the send has the key of {@link CopyTerms}
  */
 record SendOptions(
         String key,
         OptionalInt windowSeconds,
         OptionalInt ttlSeconds,
         String scheduleFingerprint,
-        boolean keyFromAttribute) {
+        boolean keyFromAttribute,
+        boolean linkCopy) {
     private static final long MILLIS_PER_SECOND = 1000;
 
     SendOptions(String key, OptionalInt windowSeconds, OptionalInt ttlSeconds, String scheduleFingerprint) {
-        this(key, windowSeconds, ttlSeconds, scheduleFingerprint, false);
+        this(key, windowSeconds, ttlSeconds, scheduleFingerprint, false, false);
     }
 
     boolean overlaps(ExtensionAttributes asked) {
@@ -48,7 +50,13 @@ record SendOptions(
                 windowSeconds,
                 ttlSeconds.isPresent() ? ttlSeconds : asked.ttlSeconds(),
                 fingerprint,
-                keyed);
+                keyed,
+                linkCopy);
+    }
+
+    /** For the digest of the content. That of a link's copy is as its former key has it, with the id in this place. */
+    String comparedDeduplicationId(String given) {
+        return linkCopy && !given.isEmpty() ? key : given;
     }
 
     static SendOptions of(SendMessageRequest request) {
@@ -68,7 +76,9 @@ record SendOptions(
                         ? OptionalInt.of(entry.getIdempotencyWindowSeconds())
                         : OptionalInt.empty(),
                 entry.hasTimeToLiveSeconds() ? OptionalInt.of(entry.getTimeToLiveSeconds()) : OptionalInt.empty(),
-                "");
+                "",
+                false,
+                entry.containsMessageSystemAttributes(CopyTerms.KEY));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.SequenceNumbers;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.queue.MessageOrigin;
@@ -14,6 +15,7 @@ import io.sluice.record.v1.PayloadRecord;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Selects the system attributes that a receive returns. Only messages of FIFO queues have a deduplication id and a
@@ -50,6 +52,7 @@ final class SystemAttributes {
     private final boolean deadLetterSource;
     private final boolean deduplication;
     private final boolean sequence;
+    private final boolean copyTerms;
 
     private SystemAttributes(Set<String> asked) {
         boolean every = asked.contains(ALL);
@@ -62,6 +65,7 @@ final class SystemAttributes {
         this.deadLetterSource = every || asked.contains(DEAD_LETTER_SOURCE);
         this.deduplication = every || asked.contains(DEDUPLICATION_ID);
         this.sequence = every || asked.contains(SEQUENCE_NUMBER);
+        this.copyTerms = every;
     }
 
     /**
@@ -130,6 +134,17 @@ final class SystemAttributes {
         }
         if (sequence && fifo) {
             message.putAttributes(SEQUENCE_NUMBER, SequenceNumbers.of(received.sequence()));
+        }
+    }
+
+    /** Adds the priority and the rest of the lifetime, if the message has them. A link passes them on. */
+    void writeCopyTerms(ReceivedOne received, LongSupplier clockMillis, Message.Builder message) {
+        if (copyTerms && received.priority() != Limits.PRIORITY_DEFAULT) {
+            message.putAttributes(CopyTerms.PRIORITY, Integer.toString(received.priority()));
+        }
+        if (copyTerms && received.endMillis() != 0) {
+            long millis = Math.max(1, received.endMillis() - clockMillis.getAsLong());
+            message.putAttributes(CopyTerms.MILLIS_TO_LIVE, Long.toString(millis));
         }
     }
 

@@ -44,11 +44,15 @@ public final class SendKeys {
         }
         String name = key.get().key();
         Optional<SendKeyRow> row = tx.get(SendKeyTables.KEYS, key(name));
-        Optional<SendKeyRow> first = row.filter(one -> one.untilMillis() > nowMillis);
+        Optional<SendKeyRow> first = row.filter(this::isInWindow);
         if (first.isPresent()) {
             return first.get().content().equals(key.get().content())
                     ? answer(first.get())
                     : new Reply.Rejected(RejectionCode.KEY_REUSED, name);
+        }
+        Optional<SendKeyRow> former = former(key.get());
+        if (former.isPresent()) {
+            return answer(former.get());
         }
         if (row.isEmpty() && ledger.keys().count() >= Limits.KEYS_MAX) {
             return new Reply.Rejected(RejectionCode.KEYS_FULL, Integer.toString(Limits.KEYS_MAX));
@@ -60,9 +64,24 @@ public final class SendKeys {
 
     /** Whether {@link #once} would send nothing under this key. */
     boolean remembers(Optional<IdempotencyKey> key) {
-        return key.flatMap(one -> tx.get(SendKeyTables.KEYS, key(one.key())))
-                .filter(row -> row.untilMillis() > nowMillis)
-                .isPresent();
+        return key.flatMap(one -> find(one.key()).or(() -> former(one))).isPresent();
+    }
+
+    /** A former key with other content belongs to another message, and does not count. */
+    private Optional<SendKeyRow> former(IdempotencyKey key) {
+        return key.hasFormerKey()
+                ? find(key.formerKey())
+                        .filter(row -> row.content().equals(key.content())
+                                || row.content().equals(key.formerContent()))
+                : Optional.empty();
+    }
+
+    private Optional<SendKeyRow> find(String name) {
+        return tx.get(SendKeyTables.KEYS, key(name)).filter(this::isInWindow);
+    }
+
+    private boolean isInWindow(SendKeyRow row) {
+        return row.untilMillis() > nowMillis;
     }
 
     private static Reply answer(SendKeyRow row) {

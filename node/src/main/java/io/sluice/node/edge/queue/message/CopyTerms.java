@@ -1,0 +1,125 @@
+package io.sluice.node.edge.queue.message;
+
+import com.google.common.collect.Maps;
+import com.google.common.hash.Hashing;
+import io.sluice.api.v1.MessageAttributeValue;
+import io.sluice.api.v1.SendMessageBatchRequestEntry;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.queue.IdempotencyKey;
+import io.sluice.node.model.queue.Outgoing;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * The system attributes that a link adds to an entry of a batch. None is stored with the message, and none is part of
+ * the content that an idempotency key compares: the rest of a lifetime differs at each attempt.
+ */
+public final class CopyTerms {
+    /** What the names begin with. */
+    public static final String PREFIX = "sluice.";
+
+    /** Names the message's source and content. The entry's own idempotency key is then its id at the source. */
+    public static final String KEY = PREFIX + "copyKey";
+
+    /** A receive returns it too, unless it is the default. */
+    public static final String PRIORITY = PREFIX + "priority";
+
+    /** What is left of the lifetime, or 0 for no lifetime. A receive returns it too, if there is one. */
+    public static final String MILLIS_TO_LIVE = PREFIX + "millisToLive";
+
+    private static final Map<String, Pattern> VALUES = Map.of(
+            KEY, Pattern.compile("[!-~]{1,128}"),
+            PRIORITY, Pattern.compile("[0-9]"),
+            MILLIS_TO_LIVE, Pattern.compile("[0-9]{1,15}"));
+
+    private CopyTerms() {}
+
+    /**
+     * The queue that gets the copies.
+     *
+     * @param settings its attributes; may be empty unless an entry {@link #needsSettings}
+     * @param formerKeys whether its tablet has the format for them
+     */
+    record Target(Map<String, String> settings, boolean fifo, boolean formerKeys) {
+        boolean hasPriorities() {
+            return !fifo
+                    && (QueueAttribute.MESSAGE_PRIORITIES.isTrueIn(settings)
+                            || QueueAttribute.EXTENSIONS.isTrueIn(settings));
+        }
+
+        long retentionMillis() {
+            return QueueAttribute.MESSAGE_RETENTION_PERIOD.numberIn(settings) * 1_000;
+        }
+    }
+
+    static boolean needsSettings(SendMessageBatchRequestEntry entry) {
+        return entry.containsMessageSystemAttributes(PRIORITY) || entry.containsMessageSystemAttributes(MILLIS_TO_LIVE);
+    }
+
+    /** The other system attributes. */
+    static Map<String, MessageAttributeValue> others(SendMessageBatchRequestEntry entry) {
+        Map<String, MessageAttributeValue> all = entry.getMessageSystemAttributesMap();
+        return all.isEmpty() ? all : Maps.filterKeys(all, name -> !VALUES.containsKey(name));
+    }
+
+    /** A queue takes as much of a priority and a lifetime as it can have, and refuses no copy for them. */
+    static Validated<ValidatedMessage> apply(
+            SendMessageBatchRequestEntry entry, ValidatedMessage message, Target target) {
+        if (entry.getMessageSystemAttributesCount() == 0) {
+            return Validated.good(message);
+        }
+        for (Map.Entry<String, Pattern> term : VALUES.entrySet()) {
+            if (!text(entry, term.getKey()).stream().allMatch(term.getValue().asMatchPredicate())) {
+                return Validated.bad(QueueErrors.invalid(
+                        "The value of the system attribute " + term.getKey() + " must match " + term.getValue() + "."));
+            }
+        }
+        Outgoing plain = message.outgoing();
+        Outgoing copy = new Outgoing(
+                plain.payload(),
+                plain.sizeBytes(),
+                plain.delayMillis(),
+                plain.groupId(),
+                plain.deduplicationId(),
+                plain.byContent(),
+                text(entry, MILLIS_TO_LIVE)
+                        .map(Long::parseLong)
+                        .map(millis -> millis == 0
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(Math.min(millis, target.retentionMillis())))
+                        .orElse(plain.ttlMillis()),
+                plain.key()
+                        .map(byId -> text(entry, KEY)
+                                .map(key -> key(key, byId, target))
+                                .orElse(byId)),
+                text(entry, PRIORITY)
+                        .map(given -> target.hasPriorities() ? Integer.parseInt(given) : Limits.PRIORITY_DEFAULT)
+                        .orElse(plain.priority()));
+        return Validated.good(new ValidatedMessage(
+                copy, message.bodyMd5(), message.attributesMd5(), message.systemMd5(), message.dueMillis()));
+    }
+
+    /**
+     * The links of release 0.4.0 use the id as the key, and their messages must not be stored again. So the id is
+     * still looked up. While such a node may run, the id also stays the key, and the link's key is its content.
+     */
+    private static IdempotencyKey key(String key, IdempotencyKey byId, Target target) {
+        Bytes content = new Bytes(
+                Hashing.sha256().hashString(key, StandardCharsets.US_ASCII).asBytes());
+        return target.formerKeys()
+                ? new IdempotencyKey(key, byId.windowMillis(), content, byId.key(), byId.content())
+                : new IdempotencyKey(byId.key(), byId.windowMillis(), content);
+    }
+
+    private static Optional<String> text(SendMessageBatchRequestEntry entry, String name) {
+        return Optional.ofNullable(entry.getMessageSystemAttributesMap().get(name))
+                .map(MessageAttributeValue::getStringValue);
+    }
+}
