@@ -41,6 +41,8 @@ import io.sluice.client.cli.support.EnvironmentDefaults;
 import io.sluice.client.cli.support.ExecutionErrors;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.GlobalOptions;
+import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.StandardOutput;
 import io.sluice.client.cli.support.UsageErrors;
 import io.sluice.client.cli.support.Utf8Arguments;
 import io.sluice.client.cli.topic.TopicCommands;
@@ -50,6 +52,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,7 +80,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:success",
-            "1:the command failed",
+            "1:the command failed, did only part of its work, or could not write its output",
             "2:the command line is invalid",
             "3:a named resource does not exist",
             "4:the command ran, but the checked condition does not hold"
@@ -164,8 +167,8 @@ public final class Main implements Runnable {
         SLF4JBridgeHandler.install();
         // Through the bridge, so that Logback starts only if there is something to log.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-        PrintWriter out = writer(FileDescriptor.out);
-        PrintWriter err = writer(FileDescriptor.err);
+        PrintWriter out = StandardOutput.ofProcess();
+        PrintWriter err = new PrintWriter(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         int code = ExitCode.USAGE;
         try {
             String[] typed = Utf8Arguments.of(args);
@@ -178,13 +181,9 @@ public final class Main implements Runnable {
         System.exit(code);
     }
 
-    private static PrintWriter writer(FileDescriptor descriptor) {
-        return new PrintWriter(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
-    }
-
-    /** Runs a command with these environment variables, and returns its exit code. */
+    /** Runs a command with these environment variables, and returns its exit code: never 0 if its output failed. */
     public static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... args) {
-        return commandLine(environment, args)
+        int code = commandLine(environment, args)
                 .setOut(out)
                 .setErr(err)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.AUTO))
@@ -194,6 +193,12 @@ public final class Main implements Runnable {
                 .setParameterExceptionHandler(new UsageErrors())
                 .setExecutionExceptionHandler(new ExecutionErrors())
                 .execute(args);
+        Optional<String> failure = Output.failure(out);
+        if (code == ExitCode.OK && failure.isPresent()) {
+            err.println("sluice: " + failure.get());
+            return ExitCode.ERROR;
+        }
+        return code;
     }
 
     /**

@@ -9,6 +9,7 @@
     </encoder>
   </appender>
   <logger name="io.sluice" level="WARN"/>
+  <logger name="io.sluice.client.consumer.HandlerThreads" level="ERROR"/>
   <root level="ERROR">
     <appender-ref ref="stderr"/>
   </root>

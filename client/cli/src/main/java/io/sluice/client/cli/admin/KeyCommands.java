@@ -3,8 +3,11 @@ package io.sluice.client.cli.admin;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.AccessKeyInfo;
 import io.sluice.client.NewAccessKey;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
@@ -68,18 +71,40 @@ public final class KeyCommands implements Runnable {
                                         scope.resources,
                                         AccessCredentials.parse(
                                                 BodyText.setting(chosen).strip()));
-                Map<String, Object> object = object(made.key());
-                object.put("secret", made.credentials().secret());
-                out.print(
-                        () -> object,
-                        () -> "key     " + made.key().keyId() + "\nsecret  "
-                                + made.credentials().secret() + "\naccount "
-                                + made.key().account() + "\n\nTo use it: export SLUICE_CREDENTIALS="
-                                + made.credentials().written() + "\nThe secret is not shown again."
-                                + (made.key().sealed()
-                                        ? ""
-                                        : " The cluster stores it unencrypted: see access.sealingFile."));
+                try {
+                    print(made, out);
+                } catch (CommandFailure unwritten) {
+                    if (chosen.isEmpty()) {
+                        deleteUnseen(client, made.key().keyId());
+                    }
+                    throw unwritten;
+                }
             });
+        }
+
+        private static void print(NewAccessKey made, Output out) {
+            Map<String, Object> object = object(made.key());
+            object.put("secret", made.credentials().secret());
+            out.print(
+                    () -> object,
+                    () -> "key     " + made.key().keyId() + "\nsecret  "
+                            + made.credentials().secret() + "\naccount "
+                            + made.key().account() + "\n\nTo use it: export SLUICE_CREDENTIALS="
+                            + made.credentials().written() + "\nThe secret is not shown again."
+                            + (made.key().sealed()
+                                    ? ""
+                                    : " The cluster stores it unencrypted: see access.sealingFile."));
+            out.sync();
+        }
+
+        /** Nobody can use a key whose secret was not shown. */
+        private void deleteUnseen(SluiceClient client, String keyId) {
+            try {
+                client.keys().delete(keyId);
+                cluster.err().println("sluice: the new key is deleted again, because its secret was not shown");
+            } catch (SluiceException e) {
+                cluster.err().println("sluice: the secret was not shown; delete the key: sluice key delete " + keyId);
+            }
         }
     }
 

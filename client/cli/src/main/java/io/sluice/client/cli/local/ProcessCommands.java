@@ -3,8 +3,11 @@ package io.sluice.client.cli.local;
 import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.GlobalOptions;
+import io.sluice.client.cli.support.Output;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -127,9 +130,15 @@ public final class ProcessCommands {
         void run(LocalNode node) throws IOException, InterruptedException {
             Process tail = new ProcessBuilder(
                             "tail", follow ? "-fn" : "-n", lines, node.log().toString())
-                    .inheritIO()
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             Runtime.getRuntime().addShutdownHook(new Thread(tail::destroy));
+            try (BufferedReader log = tail.inputReader(StandardCharsets.UTF_8)) {
+                Output out = options().output();
+                for (String line = log.readLine(); line != null; line = log.readLine()) {
+                    out.line(line);
+                }
+            }
             if (tail.waitFor() == 1) {
                 throw new IOException("cannot show " + node.log());
             }

@@ -5,8 +5,10 @@ import io.sluice.client.ReceivedMessage;
 import io.sluice.client.ReceivedMessages;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.Seconds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,11 +67,11 @@ public final class ReceiveCommand implements Callable<Integer> {
             description = "Consumer name shown in traces and dead letters.")
     private String name;
 
-    @Option(names = "--delete", description = "Deletes the received messages.")
+    @Option(names = "--delete", description = "Deletes each message once it is printed, as 'consume' does.")
     private boolean delete;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         return cluster.call((client, out) -> {
             ReceiveOptions options = ReceiveOptions.upTo(messagesMax)
                     .withWait(Duration.ofSeconds(waitSeconds))
@@ -79,17 +81,37 @@ public final class ReceiveCommand implements Callable<Integer> {
                 options = options.withVisibility(Duration.ofSeconds(visibilitySeconds));
             }
             ReceivedMessages received = client.queues().poll(queue.nameOrUrl(), options);
-            List<ReceivedMessage> messages = received.messages();
-            out.print(() -> object(received), () -> text(received));
-            if (delete && !messages.isEmpty()) {
-                return DeleteCommand.delete(
-                        client,
-                        queue.nameOrUrl(),
-                        messages.stream().map(ReceivedMessage::receipt).toList(),
-                        cluster.err());
+            if (!delete || received.messages().isEmpty()) {
+                out.print(() -> object(received), () -> text(received));
+                return ExitCode.OK;
             }
-            return ExitCode.OK;
+            List<String> taken = new ArrayList<>();
+            int code;
+            try {
+                print(received, out, taken);
+            } finally {
+                code = DeleteCommand.delete(client, queue.nameOrUrl(), taken, cluster.err());
+            }
+            return code;
         });
+    }
+
+    /** Adds to {@code taken} the receipt of each message that the output has for good, also if a later one fails. */
+    private static void print(ReceivedMessages received, Output out, List<String> taken) throws InterruptedException {
+        if (out.json()) {
+            out.object(object(received));
+        }
+        for (ReceivedMessage message : received.messages()) {
+            if (!out.json()) {
+                out.text(MessageView.text(message));
+            }
+            out.awaitReader();
+            out.sync();
+            taken.add(message.receipt());
+        }
+        if (!out.json() && !received.withheld().isEmpty()) {
+            out.text("held back by: " + received.withheld());
+        }
     }
 
     private static Map<String, Object> object(ReceivedMessages received) {

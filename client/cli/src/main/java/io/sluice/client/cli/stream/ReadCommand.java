@@ -75,7 +75,7 @@ public class ReadCommand implements Callable<Integer> {
         StartPosition position = position(from, shard);
         return cluster.run((client, out) -> {
             IntFunction<List<StreamRecord>> reader = reader(client.streams(), position);
-            while (remaining > 0 && !out.isClosed()) {
+            while (remaining > 0) {
                 List<StreamRecord> records = reader.apply((int) Math.min(remaining, RECORDS_MAX));
                 records.forEach(record -> print(record, out));
                 remaining -= records.size();
@@ -130,6 +130,10 @@ public class ReadCommand implements Callable<Integer> {
         fields.put("arrival", record.arrival().toString());
         fields.put("key", record.partitionKey());
         fields.put(isText ? "data" : "data_base64", data);
-        out.print(() -> fields, () -> isText ? data : "base64:" + data);
+        if (out.json()) {
+            out.object(fields);
+        } else {
+            out.line(isText ? data : "base64:" + data);
+        }
     }
 }

@@ -4,7 +4,7 @@ package io.sluice.client.cli.support;
 public final class ExitCode {
     /** Success. */
     public static final int OK = 0;
-    /** The command failed. */
+    /** The command failed, did only part of its work, or could not write its output. */
     public static final int ERROR = 1;
     /** The command line is invalid. */
     public static final int USAGE = 2;

@@ -6,10 +6,14 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Prints results. Uses no colors, so that the output is the same in a file. */
+/**
+ * Prints results. Uses no colors, so that the output is the same in a file. A method that fails to print or to wait
+ * throws {@link CommandFailure}, so that no verb goes on as if its text had arrived.
+ */
 public final class Output {
     private final Format format;
     private final PrintWriter out;
@@ -42,16 +46,53 @@ public final class Output {
 
     public void object(Map<String, Object> object) {
         try {
-            out.println(Json.MAPPER.writeValueAsString(object));
+            line(Json.MAPPER.writeValueAsString(object));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("maps, lists, texts and numbers are always JSON", e);
         }
     }
 
+    /** Prints nothing for an empty text. */
     public void text(String text) {
         if (!text.isEmpty()) {
-            out.println(text);
+            line(text);
         }
+    }
+
+    /** Prints a line even if it is empty. */
+    public void line(String text) {
+        out.println(text);
+        requireWritten();
+    }
+
+    /** Waits until the reader of a pipe has read all that was printed. Comes before a delete or a checkpoint. */
+    public void awaitReader() throws InterruptedException {
+        if (out instanceof StandardOutput standard) {
+            standard.awaitReader();
+        }
+        requireWritten();
+    }
+
+    /** Waits until a file has on its disk the lines that did not fail. Comes before a delete or a checkpoint. */
+    public void sync() {
+        if (out instanceof StandardOutput standard && !standard.sync()) {
+            requireWritten();
+        }
+    }
+
+    private void requireWritten() {
+        failure(out).ifPresent(failure -> {
+            throw new CommandFailure(ExitCode.ERROR, failure);
+        });
+    }
+
+    /** Flushes, and tells if anything could not be written. */
+    public static Optional<String> failure(PrintWriter out) {
+        if (!out.checkError()) {
+            return Optional.empty();
+        }
+        Optional<String> cause = out instanceof StandardOutput standard ? standard.failure() : Optional.empty();
+        return Optional.of("cannot write the output" + cause.map(text -> ": " + text).orElse(""));
     }
 
     /** Returns a row for a table of measurements. */
@@ -98,11 +139,6 @@ public final class Output {
                         .entrySet().stream()
                                 .map(entry -> List.of(entry.getKey(), String.valueOf(entry.getValue())))
                                 .toList());
-    }
-
-    /** Whether the reader has gone, as after {@code | head}. */
-    public boolean isClosed() {
-        return out.checkError();
     }
 
     /** Loaded only for JSON output. */
