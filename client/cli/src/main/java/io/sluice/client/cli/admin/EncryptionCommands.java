@@ -4,12 +4,14 @@ import io.sluice.client.EncryptionClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,8 +58,9 @@ public final class EncryptionCommands {
 
         @Override
         public Integer call() {
-            return cluster.run(CALL, (client, out) -> {
-                Map<EncryptionClient.Key, List<String>> found = uses(client);
+            return cluster.call(CALL, (client, out) -> {
+                Optional<Map<EncryptionClient.Key, List<String>>> searched = uses(client);
+                Map<EncryptionClient.Key, List<String>> found = searched.orElse(Map.of());
                 List<EncryptionClient.Key> keys =
                         found.isEmpty() ? client.encryption().keys() : List.copyOf(found.keySet());
                 Map<String, List<String>> uses = new LinkedHashMap<>();
@@ -73,15 +76,16 @@ public final class EncryptionCommands {
                         () -> Fields.of("keys", objects(keys), "needed_by", uses),
                         () -> Output.table(List.of("KEY", "STATE", "MISSING ON", "NEEDED BY"), rows) + "\n\n"
                                 + summary(keys));
+                return searched.isPresent() ? ExitCode.OK : ExitCode.ERROR;
             });
         }
 
-        private Map<EncryptionClient.Key, List<String>> uses(SluiceClient client) {
+        private Optional<Map<EncryptionClient.Key, List<String>>> uses(SluiceClient client) {
             try {
-                return client.encryption().uses(cluster.err()::println);
+                return Optional.of(client.encryption().uses(cluster.err()::println));
             } catch (SluiceException e) {
-                cluster.err().println("warning: cannot tell what needs the former keys: " + e.getMessage());
-                return Map.of();
+                cluster.err().println("sluice: cannot tell what needs the former keys: " + e.getMessage());
+                return Optional.empty();
             }
         }
     }

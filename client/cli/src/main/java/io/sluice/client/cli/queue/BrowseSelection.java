@@ -44,7 +44,7 @@ final class BrowseSelection {
     @Option(
             names = "--body-bytes",
             paramLabel = "N",
-            defaultValue = "262144",
+            defaultValue = "1048576",
             description = "Truncates bodies to this many bytes, 0 to 1048576 (default: ${DEFAULT-VALUE}).")
     private int bodyBytes;
 

@@ -50,9 +50,8 @@ final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--max-scanned",
             paramLabel = "N",
-            defaultValue = "10000000",
-            description = "Stops when this many messages are scanned (default: ${DEFAULT-VALUE}).")
-    private long scannedMax;
+            description = "Stops when this many messages are scanned (default: never).")
+    private long scannedMax = Long.MAX_VALUE;
 
     @Option(
             names = "--cursor",

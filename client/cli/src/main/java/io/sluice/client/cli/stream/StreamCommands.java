@@ -5,6 +5,8 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.ResourceList;
@@ -12,7 +14,6 @@ import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -124,20 +125,16 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
                 fields.put("rate_limits", info.rateLimits());
                 fields.put("permanent_iterators", info.permanentIterators());
                 fields.put("created", info.created().toString());
-                storedBytes(client).ifPresent(bytes -> fields.put("stored_bytes", bytes));
                 cluster.warnIfUnreadable(client, "stream", stream);
-                out.print(() -> fields, () -> Output.pairs("SETTING", fields));
+                try {
+                    client.streams().storedBytes(stream).ifPresent(bytes -> fields.put("stored_bytes", bytes));
+                } catch (SluiceException e) {
+                    throw new CommandFailure(ExitCode.ERROR, "the size is unknown: " + e.getMessage());
+                } finally {
+                    // The size needs the tablets of all shards; the settings do not.
+                    out.print(() -> fields, () -> Output.pairs("SETTING", fields));
+                }
             });
-        }
-
-        /** The size needs the tablets of all shards; the settings do not. */
-        private OptionalLong storedBytes(SluiceClient client) {
-            try {
-                return client.streams().storedBytes(stream);
-            } catch (SluiceException e) {
-                cluster.err().println("warning: the size is unknown: " + e.getMessage());
-                return OptionalLong.empty();
-            }
         }
     }
 
