@@ -144,7 +144,11 @@ final class DevTest {
     void commonMistakesGetAHint() {
         SLUICE.client().streams().createStream("hinted", 1);
 
-        assertThat(sluice("stream", "put", "hinted", SHOP.toString(), "b")).contains("write @", "2 put");
+        assertThat(sluice("stream", "put", "hinted", SHOP.toString(), "b")).contains("write @", "exit 2");
+        assertThat(sluice("stream", "put", "hinted", "a", "b")).isEqualTo("2 put\n");
+        for (String typo : List.of("hintde", "arn:aws:kinesis:us-east-1:000000000000:stream/hintde")) {
+            assertThat(sluice("topic", "subscribe", "events", typo, "--protocol", "kinesis")).endsWith("exit 3");
+        }
         assertThat(sluice("topic", "subscribe", "events", "hinted")).contains("--protocol kinesis");
         assertThat(sluice("group", "list", "hinted")).contains("sluice stream group");
         assertThat(sluice("backup", "list", folder.resolve("typo").toString())).contains("there is no directory");

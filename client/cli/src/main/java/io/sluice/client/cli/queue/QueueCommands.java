@@ -119,7 +119,7 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                     tags.put(PlacementClient.DEDICATED_TAG, "true");
                 }
                 String url =
-                        client.queues().createQueue(name, QueueLimits.plain(BodyText.attributes(attributes)), tags);
+                        client.queues().createQueue(name, QueueLimits.plain(BodyText.settings(attributes)), tags);
                 out.print(() -> named(name, url), () -> url);
             });
         }
@@ -200,7 +200,7 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                Map<String, String> read = QueueLimits.plain(BodyText.attributes(attributes));
+                Map<String, String> read = QueueLimits.plain(BodyText.settings(attributes));
                 client.queues().setAttributes(queue.nameOrUrl(), read);
                 out.print(() -> Fields.of("name", queue.name(), "set", read), () -> "set");
             });

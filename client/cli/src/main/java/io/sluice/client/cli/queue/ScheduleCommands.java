@@ -137,7 +137,7 @@ public final class ScheduleCommands implements Runnable {
 
         private OutgoingMessage message() throws IOException {
             OutgoingMessage message = terms.apply(
-                    OutgoingMessage.of(BodyText.of(body)).withGroup(group).withDeduplicationId(deduplicationId));
+                    OutgoingMessage.of(BodyText.message(body)).withGroup(group).withDeduplicationId(deduplicationId));
             for (Map.Entry<String, String> attribute : attributes.entrySet()) {
                 message = message.withAttribute(attribute.getKey(), AttributeText.parse(attribute.getValue()));
             }

@@ -9,9 +9,9 @@ import io.sluice.client.cli.support.AttributeText;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.InputBatches;
 import io.sluice.client.cli.support.Seconds;
 import io.sluice.client.file.SavedText;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,13 +38,17 @@ import picocli.CommandLine.Spec;
         name = "send",
         mixinStandardHelpOptions = true,
         description = {
-            "Sends each BODY as a message, or the whole --file as one, or, without either, each line of stdin.",
+            "Sends each BODY as a message, or the whole --file as one, or else each line of stdin that is not blank.",
+            "With -o json, lists the ids of the first 1,000.",
             "Text is UTF-8. A file may be UTF-16 if it has a byte-order mark, which is not part of the message.",
             "Exits with 0 only if every message is on the disks of a majority of replicas."
         })
 public final class SendCommand implements Callable<Integer> {
     /** Upper bound of unanswered sends. */
     private static final int WINDOW = 1000;
+
+    private static final int WINDOW_BYTES = 16 << 20;
+    private static final int NUMBERS_SHOWN = 20;
 
     /** One batch at a time, so that messages are stored in the given order. */
     private static final QueueSender.Limits IN_ORDER = new QueueSender.Limits(1, WINDOW, Duration.ofSeconds(30));
@@ -125,10 +129,15 @@ public final class SendCommand implements Callable<Integer> {
     private void send(QueueSender sender, Map<String, MessageAttribute> parsed) throws IOException {
         if (file != null) {
             sendAll(sender, List.of(SavedText.read(file)), parsed);
-        } else if (!bodies.isEmpty()) {
-            sendAll(sender, BodyText.all(bodies), parsed);
-        } else {
-            sendLines(sender, parsed);
+            return;
+        }
+        try {
+            new InputBatches(WINDOW, WINDOW_BYTES, texts -> sendAll(sender, texts, parsed)).send(bodies);
+        } catch (IOException | RuntimeException e) {
+            if (sent > 0) {
+                cluster.err().println("sluice: " + sent + " were sent before this error");
+            }
+            throw e;
         }
     }
 
@@ -140,24 +149,6 @@ public final class SendCommand implements Callable<Integer> {
         return object;
     }
 
-    private void sendLines(QueueSender sender, Map<String, MessageAttribute> parsed) throws IOException {
-        BufferedReader lines = SavedText.open(BodyText.STDIN, System.in);
-        List<String> window = new ArrayList<>();
-        try {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                window.add(line);
-                if (window.size() == WINDOW) {
-                    sendAll(sender, window, parsed);
-                    window.clear();
-                }
-            }
-        } catch (IOException unreadable) {
-            throw new IOException(
-                    unreadable.getMessage() + "; " + sent + " messages were sent before this error", unreadable);
-        }
-        sendAll(sender, window, parsed);
-    }
-
     private void sendAll(QueueSender sender, List<String> texts, Map<String, MessageAttribute> parsed) {
         @Nullable Duration delay = delaySeconds == null ? null : Duration.ofSeconds(delaySeconds);
         List<CompletableFuture<SentMessage>> futures = new ArrayList<>();
@@ -166,7 +157,7 @@ public final class SendCommand implements Callable<Integer> {
             message = priority == null ? message : message.withPriority(priority);
             futures.add(sender.send(terms.apply(message)));
         }
-        List<SluiceException> refusals = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
         for (CompletableFuture<SentMessage> future : futures) {
             try {
                 answered(future.join());
@@ -174,27 +165,37 @@ public final class SendCommand implements Callable<Integer> {
                 if (!(e.getCause() instanceof SluiceException trouble)) {
                     throw e;
                 }
-                refusals.add(trouble);
+                failed++;
+                refusals.add(new Refusal(sent + failed, trouble));
             }
         }
-        failed += refusals.size();
         report(refusals);
     }
 
-    /** Tells each cause once. If nothing was sent, the last one ends the command. */
-    private void report(List<SluiceException> refusals) {
-        Map<String, Long> counts = refusals.stream()
-                .collect(Collectors.groupingBy(
-                        trouble -> String.valueOf(trouble.getMessage()), LinkedHashMap::new, Collectors.counting()));
-        Optional<SluiceException> last =
-                refusals.stream().reduce((earlier, later) -> later).filter(any -> sent == 0);
-        last.ifPresent(trouble -> counts.remove(String.valueOf(trouble.getMessage())));
-        counts.forEach((cause, count) -> cluster.err()
-                .println("sluice: " + (count == 1 ? "a message was" : count + " messages were") + " not sent: "
-                        + cause));
+    /** A message that was not sent, by its number from 1. */
+    private record Refusal(int number, SluiceException cause) {}
+
+    /** Tells each cause once, with the numbers of its messages. If nothing was sent, the last one ends the command. */
+    private void report(List<Refusal> refusals) {
+        Map<String, List<Integer>> numbers = new LinkedHashMap<>();
+        refusals.forEach(refusal -> numbers.computeIfAbsent(
+                        String.valueOf(refusal.cause().getMessage()), any -> new ArrayList<>())
+                .add(refusal.number()));
+        Optional<SluiceException> last = refusals.stream()
+                .map(Refusal::cause)
+                .reduce((earlier, later) -> later)
+                .filter(any -> sent == 0);
+        last.ifPresent(trouble -> numbers.remove(String.valueOf(trouble.getMessage())));
+        numbers.forEach((cause, ofCause) -> cluster.err().println("sluice: " + notSent(ofCause) + ": " + cause));
         if (last.isPresent()) {
             throw last.get();
         }
+    }
+
+    private static String notSent(List<Integer> numbers) {
+        return (numbers.size() == 1 ? "a message was" : numbers.size() + " messages were") + " not sent (number "
+                + numbers.stream().limit(NUMBERS_SHOWN).map(String::valueOf).collect(Collectors.joining(", "))
+                + (numbers.size() > NUMBERS_SHOWN ? ", ...)" : ")");
     }
 
     private void answered(SentMessage message) {

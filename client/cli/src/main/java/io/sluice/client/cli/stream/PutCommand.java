@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "put",
         mixinStandardHelpOptions = true,
         description = {
-            "Puts each DATA as a record, or else each line of stdin that is not empty.",
+            "Puts each DATA as a record, or else each line of stdin that is not blank.",
             "With -o json, prints one line with the shard and sequence number of each record."
         })
 final class PutCommand implements Callable<Integer> {

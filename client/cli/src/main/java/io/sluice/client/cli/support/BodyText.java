@@ -3,7 +3,6 @@ package io.sluice.client.cli.support;
 import io.sluice.client.file.SavedText;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,35 +15,31 @@ import java.util.Map;
 public final class BodyText {
     public static final String STDIN = "standard input";
     public static final String HELP =
-            "@FILE reads a file, - reads all of stdin, and @@TEXT is text that starts with @.";
+            "@FILE reads a file, - reads all of stdin, and @@TEXT is text that starts with @."
+                    + " The name of a file without @ is refused.";
 
     private BodyText() {}
 
-    /** Returns the text of each argument. */
+    /** Returns each argument as a {@link #message}. */
     public static List<String> all(List<String> words) throws IOException {
         if (Collections.frequency(words, "-") > 1) {
             throw new IllegalArgumentException("- reads all of " + STDIN + " as one message; give it only once");
         }
         List<String> texts = new ArrayList<>();
         for (String word : words) {
-            texts.add(of(word));
+            texts.add(message(word));
         }
         return texts;
     }
 
-    /** Returns queue attributes with the values of {@code @FILE} replaced by the file's text, for example a policy. */
-    public static Map<String, String> attributes(Map<String, String> given) throws IOException {
-        Map<String, String> read = new LinkedHashMap<>(given);
-        for (Map.Entry<String, String> entry : read.entrySet()) {
-            if (entry.getValue().startsWith("@")) {
-                entry.setValue(of(entry.getValue()).strip());
-            }
-        }
-        return read;
+    /** Returns the text of an argument that is a message. */
+    public static String message(String word) throws IOException {
+        refuseFileName(word);
+        return of(word);
     }
 
     /** Returns the text of an argument. */
-    public static String of(String word) throws IOException {
+    private static String of(String word) throws IOException {
         if (word.equals("-")) {
             return SavedText.read(STDIN, System.in);
         }
@@ -82,11 +77,11 @@ public final class BodyText {
         return text;
     }
 
-    /** For a word that is taken as it is, though the user may have meant the file of that name. */
-    public static void warnIfFile(String word, PrintWriter err) {
-        if (new File(word).isFile()) {
-            err.println(
-                    "sluice: warning: this is the text \"" + word + "\"; for the content of that file, write @" + word);
+    /** Whoever names a file nearly always means its content, and a message cannot be taken back. */
+    public static void refuseFileName(String word) {
+        if (!word.equals("-") && !word.startsWith("@") && new File(word).isFile()) {
+            throw new IllegalArgumentException(word + " is a file: for its content, write @" + word
+                    + "; to send its name, give that on " + STDIN);
         }
     }
 }

@@ -58,7 +58,7 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
         throw trouble;
     }
 
-    private static int code(SluiceException trouble) {
+    static int code(SluiceException trouble) {
         return trouble instanceof SluiceException.Rejected rejected && notFound(rejected.code())
                 ? ExitCode.NOT_FOUND
                 : ExitCode.ERROR;

@@ -219,6 +219,8 @@ final class AttemptCommands {
 
         @Override
         public Integer call() throws IOException {
+            BodyText.refuseFileName(policy);
+            BodyText.refuseFileName(body);
             Map<String, String> read = BodyText.settings(Map.of("FilterPolicy", policy, "body", body));
             Map<String, MessageAttribute> parsed = new TreeMap<>();
             attributes.forEach((name, value) -> parsed.put(name, AttributeText.parse(value)));

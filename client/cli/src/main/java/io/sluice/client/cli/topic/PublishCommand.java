@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "publish",
         mixinStandardHelpOptions = true,
         description = {
-            "Publishes each BODY, or else each line of stdin that is not empty.",
+            "Publishes each BODY, or else each line of stdin that is not blank.",
             "With -o json, prints one line with the id of each message."
         })
 final class PublishCommand implements Callable<Integer> {

@@ -1,8 +1,6 @@
 package io.sluice.client.cli.topic;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.sluice.client.SluiceClient;
-import io.sluice.client.SluiceException;
 import io.sluice.client.SubscriptionInfo;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
@@ -68,48 +66,26 @@ final class SubscriptionCommands {
 
         @Override
         public Integer call() throws IOException {
+            BodyText.refuseFileName(filter);
             return cluster.run((client, out) -> {
+                var resources = new SubscribedResources(client, cluster.global().connection());
                 Map<String, String> attributes = new TreeMap<>();
                 attributes.put("RawMessageDelivery", Boolean.toString(raw));
-                BodyText.warnIfFile(filter, cluster.err());
                 attributes.putAll(BodyText.settings(Map.of("FilterPolicy", filter)));
                 attributes.put("FilterPolicyScope", filterBody ? "MessageBody" : "MessageAttributes");
                 if (!deadLetterQueue.isEmpty()) {
                     attributes.put(
                             "RedrivePolicy",
                             new ObjectMapper()
-                                    .writeValueAsString(Map.of("deadLetterTargetArn", arnOf(client, deadLetterQueue))));
+                                    .writeValueAsString(Map.of("deadLetterTargetArn", resources.queueArn(deadLetterQueue))));
                 }
                 String chosen = protocol.isEmpty() ? protocolOf(endpoint) : protocol;
-                String arn = client.topics()
-                        .subscribe(
-                                topic, chosen, chosen.equals("sqs") ? arnOf(client, endpoint) : endpoint, attributes);
-                if (chosen.equals("kinesis") && !endpoint.startsWith("arn:") && isMissingStream(client)) {
-                    cluster.err()
-                            .println("sluice: warning: there is no stream " + endpoint
-                                    + "; its messages are dropped until there is");
-                }
+                String arn = client.topics().subscribe(topic, chosen, resources.endpoint(chosen, endpoint), attributes);
                 if (chosen.matches("http.*|email.*")) {
                     cluster.err().println("the endpoint gets a link, and messages only after it has followed that");
                 }
                 out.print(() -> Map.of("arn", arn), () -> arn);
             });
-        }
-
-        private boolean isMissingStream(SluiceClient client) {
-            try {
-                client.streams().describe(endpoint);
-                return false;
-            } catch (SluiceException.Rejected e) {
-                return e.code().startsWith("ResourceNotFound");
-            }
-        }
-
-        /** Looks a name up, because a subscription of a misspelt queue would drop every message. */
-        private static String arnOf(SluiceClient client, String queue) {
-            return queue.startsWith("arn:")
-                    ? queue
-                    : client.queues().attributes(queue, List.of("QueueArn")).getOrDefault("QueueArn", queue);
         }
 
         private static String protocolOf(String endpoint) {
