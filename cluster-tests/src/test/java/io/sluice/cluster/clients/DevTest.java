@@ -147,7 +147,8 @@ final class DevTest {
         assertThat(sluice("stream", "put", "hinted", SHOP.toString(), "b")).contains("write @", "exit 2");
         assertThat(sluice("stream", "put", "hinted", "a", "b")).isEqualTo("2 put\n");
         for (String typo : List.of("hintde", "arn:aws:kinesis:us-east-1:000000000000:stream/hintde")) {
-            assertThat(sluice("topic", "subscribe", "events", typo, "--protocol", "kinesis")).endsWith("exit 3");
+            assertThat(sluice("topic", "subscribe", "events", typo, "--protocol", "kinesis"))
+                    .endsWith("exit 3");
         }
         assertThat(sluice("topic", "subscribe", "events", "hinted")).contains("--protocol kinesis");
         assertThat(sluice("group", "list", "hinted")).contains("sluice stream group");

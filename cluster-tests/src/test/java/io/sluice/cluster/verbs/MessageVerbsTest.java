@@ -148,7 +148,7 @@ final class MessageVerbsTest {
     void saysWhatKeepsMessagesBackFromAConsumer() {
         AtomicInteger attempts = new AtomicInteger();
 
-        // On a busy machine the idle second can end before the node has answered.
+        // On a busy machine the idle second can end before the stream has given the reason.
         eventually(() -> {
             String queue = "verbs-held-" + attempts.incrementAndGet();
             queues.create(queue);
@@ -158,7 +158,11 @@ final class MessageVerbsTest {
             Ended ended = operator.execute("consume " + queue + " --idle 1");
 
             assertThat(ended.out()).isEqualTo("first\n");
-            assertThat(ended.err()).isEqualTo("sluice: messages are held back: rate\n");
+            assertThat(ended.err().lines())
+                    .containsExactly(
+                            "sluice: messages are held back: rate",
+                            "sluice: the queue is not empty; messages are held back: rate");
+            assertThat(ended.exitCode()).isEqualTo(ExitCode.CONDITION);
         });
     }
 

@@ -66,7 +66,7 @@ final class ConsumeTest {
 
     @Test
     void aSilentClusterIsNoEmptyQueue() {
-        terminal.cluster().confirmNoStart();
+        var unused = terminal.cluster().confirmNoStart();
         terminal.cluster().nodes().forEach(node -> node.mood(FakeNode.Mood.PAUSED));
 
         Ended ended = terminal.run("consume", "orders", "--idle", "1", "--call-timeout", "1");
@@ -76,7 +76,7 @@ final class ConsumeTest {
 
     @Test
     void aStreamThatIsSlowToOpenIsNoEmptyQueue() {
-        terminal.cluster().confirmNoStart();
+        var unused = terminal.cluster().confirmNoStart();
 
         Ended ended = terminal.run("consume", "orders", "--idle", "1", "--count", "1");
 

@@ -92,7 +92,8 @@ final class InputTest {
             producer.write("first\n".getBytes(StandardCharsets.UTF_8));
             sending = CompletableFuture.supplyAsync(() -> terminal.run("send", "q"));
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> terminal.cluster().size("q") == 1);
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> terminal.cluster().size("q") == 1);
         }
         assertThat(sending.join().code()).isZero();
     }

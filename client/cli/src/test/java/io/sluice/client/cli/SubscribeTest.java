@@ -54,7 +54,8 @@ final class SubscribeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"arn:aws:sqs:us-east-1:111122223333:theirs", "arn:aws:kinesis:us-east-1:111122223333:stream/s"})
+    @ValueSource(
+            strings = {"arn:aws:sqs:us-east-1:111122223333:theirs", "arn:aws:kinesis:us-east-1:111122223333:stream/s"})
     void whatTheKeyMayNotLookUpIsSubscribed(String arn) throws IOException {
         Ended ended = subscribe(arn, "AccessDeniedException", "AccessDeniedException");
 

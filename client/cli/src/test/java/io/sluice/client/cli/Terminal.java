@@ -72,17 +72,20 @@ public final class Terminal implements BeforeEachCallback, AfterEachCallback {
 
     /** An output that takes so many lines, and then fails as a full disk does. */
     public static PrintWriter fullAfter(int lines) {
-        return new PrintWriter(new OutputStream() {
-            private int written;
+        return new PrintWriter(
+                new OutputStream() {
+                    private int written;
 
-            @Override
-            public void write(int one) throws IOException {
-                if (written == lines) {
-                    throw new IOException("No space left on device");
-                }
-                written += one == '\n' ? 1 : 0;
-            }
-        }, true, StandardCharsets.UTF_8);
+                    @Override
+                    public void write(int one) throws IOException {
+                        if (written == lines) {
+                            throw new IOException("No space left on device");
+                        }
+                        written += one == '\n' ? 1 : 0;
+                    }
+                },
+                true,
+                StandardCharsets.UTF_8);
     }
 
     /** Starts a node on loopback that has only these services, and returns its address. It ends with the test. */

@@ -118,8 +118,7 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                 if (dedicated) {
                     tags.put(PlacementClient.DEDICATED_TAG, "true");
                 }
-                String url =
-                        client.queues().createQueue(name, QueueLimits.plain(BodyText.settings(attributes)), tags);
+                String url = client.queues().createQueue(name, QueueLimits.plain(BodyText.settings(attributes)), tags);
                 out.print(() -> named(name, url), () -> url);
             });
         }

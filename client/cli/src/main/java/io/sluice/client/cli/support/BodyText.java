@@ -14,9 +14,8 @@ import java.util.Map;
 /** Reads text arguments: the text itself, {@code @FILE} or {@code -} for standard input. */
 public final class BodyText {
     public static final String STDIN = "standard input";
-    public static final String HELP =
-            "@FILE reads a file, - reads all of stdin, and @@TEXT is text that starts with @."
-                    + " The name of a file without @ is refused.";
+    public static final String HELP = "@FILE reads a file, - reads all of stdin, and @@TEXT is text that starts with @."
+            + " The name of a file without @ is refused.";
 
     private BodyText() {}
 
@@ -80,8 +79,8 @@ public final class BodyText {
     /** Whoever names a file nearly always means its content, and a message cannot be taken back. */
     public static void refuseFileName(String word) {
         if (!word.equals("-") && !word.startsWith("@") && new File(word).isFile()) {
-            throw new IllegalArgumentException(word + " is a file: for its content, write @" + word
-                    + "; to send its name, give that on " + STDIN);
+            throw new IllegalArgumentException(
+                    word + " is a file: for its content, write @" + word + "; to send its name, give that on " + STDIN);
         }
     }
 }

@@ -92,7 +92,8 @@ public final class Output {
             return Optional.empty();
         }
         Optional<String> cause = out instanceof StandardOutput standard ? standard.failure() : Optional.empty();
-        return Optional.of("cannot write the output" + cause.map(text -> ": " + text).orElse(""));
+        return Optional.of(
+                "cannot write the output" + cause.map(text -> ": " + text).orElse(""));
     }
 
     /** Returns a row for a table of measurements. */

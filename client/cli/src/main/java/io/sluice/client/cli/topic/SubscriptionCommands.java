@@ -77,7 +77,8 @@ final class SubscriptionCommands {
                     attributes.put(
                             "RedrivePolicy",
                             new ObjectMapper()
-                                    .writeValueAsString(Map.of("deadLetterTargetArn", resources.queueArn(deadLetterQueue))));
+                                    .writeValueAsString(
+                                            Map.of("deadLetterTargetArn", resources.queueArn(deadLetterQueue))));
                 }
                 String chosen = protocol.isEmpty() ? protocolOf(endpoint) : protocol;
                 String arn = client.topics().subscribe(topic, chosen, resources.endpoint(chosen, endpoint), attributes);
