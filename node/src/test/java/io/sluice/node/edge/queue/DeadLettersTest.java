@@ -161,11 +161,13 @@ final class DeadLettersTest {
     }
 
     @Test
-    void aQueueMayBeItsOwnDeadLetterQueue() {
-        set("dead", "RedrivePolicy", policy("dead", 3));
-
-        assertThat(attributes("dead")).containsEntry("RedrivePolicy", policy("dead", 3));
-        assertThat(api.router.queue("dead").redrive()).contains(redriveTo("dead", 3));
+    void aQueueCannotBeItsOwnDeadLetterQueue() {
+        assertFails(
+                () -> set("dead", "RedrivePolicy", policy("dead", 3)),
+                Status.Code.INVALID_ARGUMENT,
+                "InvalidParameterValue",
+                "Value " + policy("dead", 3) + " for parameter RedrivePolicy is invalid. Reason: A queue cannot be its"
+                        + " own dead-letter queue.");
     }
 
     @ParameterizedTest

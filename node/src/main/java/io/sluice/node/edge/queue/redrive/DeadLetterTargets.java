@@ -66,6 +66,9 @@ public final class DeadLetterTargets {
         if (target.isEmpty()) {
             return bad(policy, "Dead letter target does not exist.");
         }
+        if (target.get().equals(source)) {
+            return bad(policy, "A queue cannot be its own dead-letter queue.");
+        }
         if (arn.isFifo() != source.name().endsWith(Names.FIFO_SUFFIX)) {
             return bad(policy, "Dead-letter queue must be same type of queue as the source.");
         }
