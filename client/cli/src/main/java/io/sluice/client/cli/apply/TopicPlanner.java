@@ -85,8 +85,8 @@ record TopicPlanner(Plan plan, TopicClient topics) {
     /** Each is set alone, so those come first that permit others: a nested filter needs its scope. */
     private static Map<String, String> changes(Attributes attributes, Map<String, String> current) {
         Map<String, String> missing = attributes.missingFrom(current);
-        if (!current.containsKey(FILTER) && !missing.containsKey(FILTER)) {
-            missing.remove(SCOPE); // It is not shown without a filter.
+        if (!current.containsKey(SCOPE) && !missing.containsKey(FILTER)) {
+            missing.remove(SCOPE, "MessageAttributes"); // The default is not shown without a filter.
         }
         Map<String, String> ordered = new LinkedHashMap<>(missing);
         ordered.values().removeIf(value -> !value.matches("MessageBody|(?i)true"));

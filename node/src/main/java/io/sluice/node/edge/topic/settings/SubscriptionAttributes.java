@@ -75,7 +75,8 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         shown.putIfAbsent(RAW, "false");
         if (shown.containsKey(FILTER)) {
             shown.putIfAbsent(SCOPE, SCOPE_DEFAULT);
-        } else {
+        } else if (!call.isGrpc()) {
+            // AWS hides it, although the next filter gets this scope.
             shown.remove(SCOPE);
         }
         return shown;
