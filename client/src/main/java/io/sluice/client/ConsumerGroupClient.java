@@ -21,8 +21,17 @@ public final class ConsumerGroupClient {
     private final PromptCalls calls;
     private final Transport transport;
 
-    /** What a reset does to a shard: how many records are read again, or never. */
-    public record Reset(String shardId, long repeatedRecords, long skippedRecords) {}
+    /**
+     * What a reset does to a shard: how many records are read again, or never.
+     *
+     * @param repeatedRecordsMax includes those that a running member may have read beyond its checkpoint
+     */
+    public record Reset(String shardId, long repeatedRecords, long skippedRecords, long repeatedRecordsMax) {
+        /** For a shard that no member is reading. */
+        public Reset(String shardId, long repeatedRecords, long skippedRecords) {
+            this(shardId, repeatedRecords, skippedRecords, repeatedRecords);
+        }
+    }
 
     /**
      * A pipe from a stream to a queue. Its progress is the group {@code pipe:NAME}.
@@ -138,7 +147,7 @@ public final class ConsumerGroupClient {
 
     private List<Reset> send(ResetConsumerGroupRequest.Builder request) {
         return call(ConsumerGroupServiceGrpc.getResetConsumerGroupMethod(), request.build()).getShardsList().stream()
-                .map(shard -> new Reset(shard.getShardId(), shard.getRepeatedRecords(), shard.getSkippedRecords()))
+                .map(shard -> new Reset(shard.getShardId(), shard.getRepeatedRecords(), shard.getSkippedRecords(), Math.max(shard.getRepeatedRecords(), shard.getRepeatedRecordsMax())))
                 .toList();
     }
 

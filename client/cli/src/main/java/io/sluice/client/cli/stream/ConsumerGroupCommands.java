@@ -46,6 +46,13 @@ final class ConsumerGroupCommands implements Runnable {
         return fields;
     }
 
+    private static Map<String, Object> fields(ConsumerGroupClient.Reset reset) {
+        Map<String, Object> fields = Fields.of(
+                "shard", reset.shardId(), "repeated", reset.repeatedRecords(), "skipped", reset.skippedRecords());
+        fields.put("repeated_at_most", reset.repeatedRecordsMax());
+        return fields;
+    }
+
     /** The parameters that name a group. */
     static final class Named {
         @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
@@ -127,7 +134,8 @@ final class ConsumerGroupCommands implements Runnable {
     @Command(
             name = "reset",
             mixinStandardHelpOptions = true,
-            description = "Moves the checkpoints of a group. Its members go on from there.")
+            description = "Moves the checkpoints of a group. Its members go on from there. Counts the records that"
+                    + " are repeated: at most, also those that a running member may have read beyond its checkpoint.")
     static final class Reset implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -157,13 +165,7 @@ final class ConsumerGroupCommands implements Runnable {
                         ? groups.previewReset(named.stream, named.group, shard, position)
                         : groups.reset(named.stream, named.group, shard, position);
                 List<Map<String, Object>> shards = resets.stream()
-                        .map(one -> Fields.of(
-                                "shard",
-                                one.shardId(),
-                                "repeated",
-                                one.repeatedRecords(),
-                                "skipped",
-                                one.skippedRecords()))
+                        .map(ConsumerGroupCommands::fields)
                         .toList();
                 out.print(
                         () -> Fields.of("dry_run", dryRun, "shards", shards),

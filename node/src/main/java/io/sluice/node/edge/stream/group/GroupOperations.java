@@ -1,5 +1,7 @@
 package io.sluice.node.edge.stream.group;
 
+import io.sluice.node.model.stream.LeaseState;
+import java.util.Set;
 import io.sluice.api.v1.DeleteConsumerGroupRequest;
 import io.sluice.api.v1.DeleteConsumerGroupResponse;
 import io.sluice.api.v1.DescribeConsumerGroupRequest;
@@ -167,19 +169,30 @@ record GroupOperations(GroupServices services, PipeResources resources) {
     private CompletableFuture<ResetConsumerGroupResponse> preview(
             ApiCall call, ShardMap map, List<ShardLease> leases, List<ShardPosition> positions) {
         Map<Integer, Long> checkpoints = leases.stream().collect(Collectors.toMap(ShardLease::shard, ShardLease::next));
+        Set<Integer> beingRead = leases.stream()
+                .filter(lease -> lease.state() == LeaseState.OWNED || lease.state() == LeaseState.REVOKING)
+                .map(ShardLease::shard)
+                .collect(Collectors.toSet());
         return GroupServices.eachShard(
                         positions,
                         to -> lag(call, map, to.shard(), checkpoints.getOrDefault(to.shard(), 0L))
                                 .thenCombine(
                                         lag(call, map, to.shard(), to.next()),
-                                        (before, after) -> ShardReset.newBuilder()
-                                                .setShardId(ShardIds.of(to.shard()))
-                                                .setRepeatedRecords(Math.max(0, before.first() - after.first()))
-                                                .setSkippedRecords(Math.max(0, after.first() - before.first()))
-                                                .build()))
+                                        (before, after) -> counted(to.shard(), before, after, beingRead.contains(to.shard()))))
                 .thenApply(shards -> ResetConsumerGroupResponse.newBuilder()
                         .addAllShards(shards)
                         .build());
+    }
+
+    /** Only its owner knows how far a shard has been read beyond the checkpoint, so that may be up to its end. */
+    private static ShardReset counted(int shard, StreamReply.Lag before, StreamReply.Lag after, boolean beingRead) {
+        long repeated = Math.max(0, before.first() - after.first());
+        return ShardReset.newBuilder()
+                .setShardId(ShardIds.of(shard))
+                .setRepeatedRecords(repeated)
+                .setRepeatedRecordsMax(beingRead ? Math.max(repeated, after.records()) : repeated)
+                .setSkippedRecords(Math.max(0, after.first() - before.first()))
+                .build();
     }
 
     private <R> CompletableFuture<R> withGroup(
