@@ -147,7 +147,11 @@ public final class ConsumerGroupClient {
 
     private List<Reset> send(ResetConsumerGroupRequest.Builder request) {
         return call(ConsumerGroupServiceGrpc.getResetConsumerGroupMethod(), request.build()).getShardsList().stream()
-                .map(shard -> new Reset(shard.getShardId(), shard.getRepeatedRecords(), shard.getSkippedRecords(), Math.max(shard.getRepeatedRecords(), shard.getRepeatedRecordsMax())))
+                .map(shard -> new Reset(
+                        shard.getShardId(),
+                        shard.getRepeatedRecords(),
+                        shard.getSkippedRecords(),
+                        Math.max(shard.getRepeatedRecords(), shard.getRepeatedRecordsMax())))
                 .toList();
     }
 

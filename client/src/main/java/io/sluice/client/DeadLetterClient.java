@@ -113,8 +113,10 @@ public final class DeadLetterClient {
      * @return the handles of the moves, one for each queue that the redrive had moved messages to
      */
     public List<String> undo(String redriveHandle) {
-        UndoRedriveRequest request =
-                UndoRedriveRequest.newBuilder().setRedriveHandle(redriveHandle).build();
+        UndoRedriveRequest request = UndoRedriveRequest.newBuilder()
+                .setRedriveHandle(redriveHandle)
+                .setRequestId(calls.requestId())
+                .build();
         return calls.await(
                 QueueServiceGrpc.getUndoRedriveMethod(),
                 request,

@@ -90,27 +90,39 @@ public final class GroupClient {
     }
 
     /**
-     * Moves the first message of a group to the dead-letter queue of the RedrivePolicy.
+     * Moves the first message of a group to the dead-letter queue of the RedrivePolicy. Refused unless a receive of it
+     * has failed, or the group is parked.
      *
      * @return the id of the message
      */
     public String skipHead(String queue, String group) {
-        return skip(queue, group, false);
+        return skipHead(queue, group, "");
+    }
+
+    /** Moves this message to the dead-letter queue, in any state. Refused unless it is the first of its group. */
+    public String skipHead(String queue, String group, String messageId) {
+        return skip(queue, group, messageId, false);
     }
 
     /**
-     * Deletes the first message of a group.
+     * Deletes the first message of a group. Refused unless a receive of it has failed, and it is not in flight.
      *
      * @return the id of the message
      */
     public String discardHead(String queue, String group) {
-        return skip(queue, group, true);
+        return discardHead(queue, group, "");
     }
 
-    private String skip(String queue, String group, boolean discard) {
+    /** Deletes this message, in any state. Refused unless it is the first of its group. */
+    public String discardHead(String queue, String group, String messageId) {
+        return skip(queue, group, messageId, true);
+    }
+
+    private String skip(String queue, String group, String messageId, boolean discard) {
         SkipMessageGroupHeadRequest request = SkipMessageGroupHeadRequest.newBuilder()
                 .setQueueUrl(queue)
                 .setMessageGroupId(group)
+                .setMessageId(messageId)
                 .setDiscard(discard)
                 .setRequestId(calls.requestId())
                 .build();

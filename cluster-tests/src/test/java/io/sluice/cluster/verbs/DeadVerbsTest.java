@@ -96,11 +96,14 @@ final class DeadVerbsTest {
         assertThat(queues.bodies("verbs-redriven-again")).containsExactly("selected");
         assertThat(queues.bodies(dead)).containsExactly("x", "other-reason", "other-source", "other-id");
 
-        assertThat(operator.run("dead undo " + handle)).hasLineCount(1).isNotBlank();
-        eventually(() -> {
-            assertThat(queues.bodies(dead)).hasSize(5).contains("selected");
-            assertThat(queues.bodies("verbs-redriven-again")).isEmpty();
-        });
+        Operator.Ended undone = operator.execute("dead undo " + handle);
+        assertThat(undone.exitCode()).isZero();
+        assertThat(undone.out()).hasLineCount(1).isNotBlank();
+        assertThat(queues.bodies(dead)).hasSize(5).contains("selected");
+        assertThat(queues.bodies("verbs-redriven-again")).isEmpty();
+        Operator.Ended again = operator.execute("dead undo " + handle);
+        assertThat(again.err()).contains("0 of 1 messages returned");
+        assertThat(again.exitCode()).isEqualTo(4);
     }
 
     @Test

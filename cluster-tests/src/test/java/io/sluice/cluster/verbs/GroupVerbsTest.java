@@ -80,9 +80,14 @@ final class GroupVerbsTest {
         operator.run("queue set " + queue + " RedrivePolicy=" + Requests.redrivePolicy(dead, 5));
         List<String> ids = operator.json("send " + queue + " discarded skipped kept --group g")
                 .findValuesAsText("message_id");
+        String skip = "group skip " + queue + " g";
 
-        assertThat(operator.run("group skip " + queue + " g --discard")).isEqualTo(ids.get(0) + "\n");
-        assertThat(operator.run("group skip " + queue + " g")).isEqualTo(ids.get(1) + "\n");
+        operator.run("receive " + queue + " --max 1 --visibility 0");
+        assertThat(operator.run(skip + " --discard")).isEqualTo(ids.get(0) + "\n");
+        assertThat(operator.execute(skip + " --discard").err()).contains("has not failed yet");
+        assertThat(operator.execute(skip + " --discard --id " + ids.get(0)).err())
+                .contains("is not the first");
+        assertThat(operator.run(skip + " --id " + ids.get(1))).isEqualTo(ids.get(1) + "\n");
 
         eventually(() -> {
             assertThat(queues.bodies(dead)).containsExactly("skipped");

@@ -142,7 +142,11 @@ public enum RejectionCode {
     /** The account stores as many bytes as its quota allows. The detail says so in a sentence. */
     BYTES_QUOTA_REACHED(154),
     /** The account has as many resources as its quota allows. The detail says so in a sentence. */
-    RESOURCES_QUOTA_REACHED(155);
+    RESOURCES_QUOTA_REACHED(155),
+    /** A skip names a message that is not the first of its group. The detail is the group. */
+    NOT_FIRST_OF_GROUP(160),
+    /** A skip names no message, and the first of its group is not stuck. The detail is the group. */
+    FIRST_OF_GROUP_NOT_STUCK(161);
 
     private final int number;
 

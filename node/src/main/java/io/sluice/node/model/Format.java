@@ -143,6 +143,12 @@ public final class Format {
     /** New plans of a delivery send every value that can be misread under the error prefix. */
     public static final int STRICT_VALUES = SIXTEENTH;
 
+    /** A skip says which first message of its group it may remove. */
+    public static final int CHECKED_SKIPS = SIXTEENTH;
+
+    /** The undo of a redrive also takes back messages that are still delayed. */
+    public static final int UNDO_OF_DELAYED = SIXTEENTH;
+
     /** The run of a recurring schedule waits while its queue is full, instead of being skipped. */
     public static final int WAITING_RUNS = SIXTEENTH;
 

@@ -8,6 +8,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.model.queue.GroupState;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,7 +35,7 @@ final class GroupActions {
         return change(line).map(change -> new QueueCommand.ChangeGroups(queues.apply(line.text("queue")), change));
     }
 
-    private static Optional<GroupChange> change(ScriptLine line) {
+    private Optional<GroupChange> change(ScriptLine line) {
         return switch (line.verb()) {
             case "on-poison" -> {
                 String[] parts = (line.text("do") + ":0").split(":");
@@ -43,7 +44,14 @@ final class GroupActions {
             }
             case "park" -> Optional.of(new GroupChange.Park(line.text("group")));
             case "resume" -> Optional.of(new GroupChange.Resume(line.text("group")));
-            case "skip-head" -> Optional.of(new GroupChange.Skip(line.text("group"), line.has("discard")));
+            case "skip-head" ->
+                Optional.of(new GroupChange.Skip(
+                        line.text("group"),
+                        line.has("discard"),
+                        line.find("message")
+                                .map(sequence ->
+                                        new Selection.Id(queues.apply(line.text("queue")), Long.parseLong(sequence))),
+                        line.has("if-stuck")));
             case "release" ->
                 Optional.of(new GroupChange.Release(line.receipts().get(0)));
             default -> Optional.empty();

@@ -129,7 +129,8 @@ final class MoveWorkload {
                 redrive.queue(), tablet(redrive.queue()), "q" + redrive.queue().value());
         Selection brought = new Selection(List.of(), List.of(), List.of(), Optional.of(redrive));
         return targets.stream()
-                .map(target -> pick(target, Optional.of(back), List.of(BrowsedState.VISIBLE), brought))
+                .map(target ->
+                        pick(target, Optional.of(back), List.of(BrowsedState.VISIBLE, BrowsedState.DELAYED), brought))
                 .toList();
     }
 

@@ -365,6 +365,19 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
 
     /** The newest move ends so. */
     void end(MoveState state, String failure) {
+        end(state, failure, moves.get(0).selection());
+    }
+
+    /** The newest move, a redrive, ends without so many of its messages. */
+    void giveUp(long leftBehind) {
+        SelectivePass pass = new SelectivePass(BrowseCursor.END, leftBehind, List.of(), 0, 0);
+        end(
+                MoveState.COMPLETED,
+                "",
+                Optional.of(new SelectiveMove(BrowseFilter.ALL, BrowseCursor.END, leftBehind, true, List.of(), pass)));
+    }
+
+    private void end(MoveState state, String failure, Optional<SelectiveMove> selection) {
         MoveEntry move = moves.remove(0);
         moves.add(
                 0,
@@ -377,7 +390,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                         move.toMove(),
                         move.moved(),
                         failure,
-                        move.selection()));
+                        selection));
     }
 
     Reply moves() {

@@ -17,11 +17,14 @@ import io.sluice.api.v1.SkipMessageGroupHeadRequest;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,7 +170,54 @@ final class MessageGroupOperationsTest {
         assertThat(resumed).isNotNull();
         assertThat(changes())
                 .containsExactly(
-                        new GroupChange.Skip("g", true), new GroupChange.Park("g"), new GroupChange.Resume("g"));
+                        new GroupChange.Skip("g", true, Optional.empty(), true),
+                        new GroupChange.Park("g"),
+                        new GroupChange.Resume("g"));
+    }
+
+    @Test
+    void aSkipNamesItsMessage() {
+        skip("g", MessageIds.UNMASKED.of(queue(), 5));
+
+        assertThat(changes())
+                .containsExactly(new GroupChange.Skip("g", true, Optional.of(new Selection.Id(queue(), 5)), false));
+        assertFails(
+                () -> skip("g", "nonsense"),
+                Status.Code.INVALID_ARGUMENT,
+                "InvalidParameterValue",
+                "Value nonsense for parameter MessageId is invalid. Reason: It is no message id of this cluster.");
+    }
+
+    @Test
+    void aSkipIsCheckedBeforehandForAnEarlierFormat() {
+        api.router.setFormat(Format.CHECKED_SKIPS - 1);
+        // The fake lists it on its second page, with message 5 in flight.
+        String group = "after-100";
+
+        assertFails(
+                () -> skip(group, MessageIds.UNMASKED.of(queue(), 4)),
+                Status.Code.INVALID_ARGUMENT,
+                "InvalidParameterValue",
+                "Nothing was skipped: that message is not the first of message group after-100. It may have left"
+                        + " meanwhile.");
+        assertFails(
+                () -> skip(group, ""),
+                Status.Code.INVALID_ARGUMENT,
+                "InvalidParameterValue",
+                "Nothing was skipped: the first message of message group after-100 has not failed yet, or a consumer is"
+                        + " working on it. To skip it anyway, name its id, which 'sluice group list' shows.");
+        skip(group, MessageIds.UNMASKED.of(queue(), 5));
+
+        assertThat(changes()).containsExactly(new GroupChange.Skip(group, true));
+    }
+
+    private void skip(String group, String messageId) {
+        var unused = api.queues.skipMessageGroupHead(SkipMessageGroupHeadRequest.newBuilder()
+                .setQueueUrl("jobs.fifo")
+                .setMessageGroupId(group)
+                .setMessageId(messageId)
+                .setDiscard(true)
+                .build());
     }
 
     @Test

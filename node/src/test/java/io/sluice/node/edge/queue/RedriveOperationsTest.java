@@ -8,12 +8,14 @@ import io.sluice.api.v1.CancelMessageMoveTaskRequest;
 import io.sluice.api.v1.DeadLetterSelection;
 import io.sluice.api.v1.ListDeadLetterGroupsRequest;
 import io.sluice.api.v1.ListDeadLetterGroupsResponse;
+import io.sluice.api.v1.ListMessageMoveTasksRequest;
 import io.sluice.api.v1.RedriveDeadLettersRequest;
 import io.sluice.api.v1.UndoRedriveRequest;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.model.queue.browse.DeadLetterCount;
 import io.sluice.node.model.queue.browse.Selection;
 import java.util.List;
@@ -115,6 +117,34 @@ final class RedriveOperationsTest {
         redrive(request -> request.setSelection(DeadLetterSelection.newBuilder().addReasons("broken")));
 
         assertThat(api.router.queue("dead").picks.get(0).states()).isEmpty();
+    }
+
+    @Test
+    void aRedriveThatGaveUpIsNotCompleted() {
+        redrive(request -> request);
+        api.router.queue("dead").giveUp(2);
+
+        var listed = api.queues
+                .listMessageMoveTasks(ListMessageMoveTasksRequest.newBuilder()
+                        .setSourceArn("arn:aws:sqs:us-east-1:000000000000:dead")
+                        .build())
+                .getResults(0);
+
+        assertThat(listed.getStatus()).isEqualTo("FAILED");
+        assertThat(listed.getFailureReason()).isEqualTo("MessagesLeftBehind");
+        assertThat(listed.getLeftBehind()).isEqualTo(2);
+    }
+
+    @Test
+    void anUndoLooksForDelayedMessagesToo() {
+        String handle = redrive(request -> request);
+        cancel(handle);
+
+        var unused = api.queues.undoRedrive(
+                UndoRedriveRequest.newBuilder().setRedriveHandle(handle).build());
+
+        assertThat(api.router.queue("orders").picks.get(0).wants(BrowsedState.DELAYED))
+                .isTrue();
     }
 
     @Test

@@ -4,7 +4,10 @@ import io.sluice.client.BrowseOptions;
 import io.sluice.client.BrowsePage;
 import io.sluice.client.DeadLetterGroup;
 import io.sluice.client.DeadLetterSelection;
+import io.sluice.client.MoveInfo;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
 import java.util.ArrayList;
@@ -217,7 +220,8 @@ public final class DeadCommands implements Runnable {
     @Command(
             name = "undo",
             mixinStandardHelpOptions = true,
-            description = "Moves the messages of a redrive back to the dead-letter queue, except those received since.")
+            description = "Moves the messages of a redrive back to the dead-letter queue, and waits for them."
+                    + " Those that were received since stay; it then exits with 4.")
     static final class Undo implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -226,10 +230,25 @@ public final class DeadCommands implements Runnable {
         private String handle;
 
         @Override
-        public Integer call() {
-            return cluster.run((client, out) -> {
+        public Integer call() throws InterruptedException {
+            return cluster.call((client, out) -> {
                 List<String> handles = client.deadLetters().undo(handle);
-                out.print(() -> Map.of("task_handles", handles), () -> String.join("\n", handles));
+                long redriven = MoveCommands.awaitEnd(client, handle).moved();
+                List<MoveInfo> moves = new ArrayList<>();
+                for (String started : handles) {
+                    moves.add(MoveCommands.awaitEnd(client, started));
+                }
+                long returned = moves.stream().mapToLong(MoveInfo::moved).sum();
+                out.print(
+                        () -> Fields.of("task_handles", handles, "redriven", redriven, "returned", returned),
+                        () -> String.join("\n", handles));
+                moves.stream()
+                        .filter(move -> !move.status().equals("COMPLETED"))
+                        .forEach(move -> cluster.err()
+                                .println("the move out of " + move.sourceArn() + " ended as " + move.status() + " "
+                                        + move.failureReason()));
+                cluster.err().println(returned + " of " + redriven + " messages returned");
+                return returned < redriven ? ExitCode.CONDITION : ExitCode.OK;
             });
         }
     }

@@ -211,6 +211,15 @@ public final class GroupCommands implements Runnable {
         @Parameters(index = "1", paramLabel = "GROUP", description = "ID of the group.")
         private String group;
 
+        @Option(
+                names = "--id",
+                paramLabel = "MESSAGE",
+                defaultValue = "",
+                description = "ID of the message, from 'group list'; refused if another one is the first. Without it,"
+                        + " the first message must have failed, or its group be parked; to be discarded, it must have"
+                        + " failed and not be in flight.")
+        private String message;
+
         @Option(names = "--discard", description = "Deletes the message instead.")
         private boolean discard;
 
@@ -218,8 +227,8 @@ public final class GroupCommands implements Runnable {
         public Integer call() {
             return cluster.run((client, out) -> {
                 String id = discard
-                        ? client.groups().discardHead(queue, group)
-                        : client.groups().skipHead(queue, group);
+                        ? client.groups().discardHead(queue, group, message)
+                        : client.groups().skipHead(queue, group, message);
                 out.print(() -> Map.of("message_id", id), () -> id);
             });
         }

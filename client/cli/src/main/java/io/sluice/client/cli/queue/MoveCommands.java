@@ -1,11 +1,14 @@
 package io.sluice.client.cli.queue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.client.MoveInfo;
 import io.sluice.client.MoveOptions;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
+import java.io.IOException;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,9 @@ import picocli.CommandLine.Spec;
         description = "Moves messages out of dead-letter queues.",
         subcommands = {MoveCommands.Start.class, MoveCommands.Listing.class, MoveCommands.Cancel.class})
 public final class MoveCommands implements Runnable {
+    private static final int MOVES_KEPT = 10;
+    private static final long POLL_MILLIS = 200;
+
     @Spec
     private CommandSpec spec;
 
@@ -36,6 +42,29 @@ public final class MoveCommands implements Runnable {
         return queue.startsWith("arn:")
                 ? queue
                 : client.queues().attributes(queue, List.of("QueueArn")).getOrDefault("QueueArn", "");
+    }
+
+    /** Waits until a redrive or an undo has ended. Its handle is JSON in base64, and names its queue. */
+    static MoveInfo awaitEnd(SluiceClient client, String handle) throws InterruptedException {
+        String source;
+        try {
+            source = new ObjectMapper()
+                    .readTree(Base64.getDecoder().decode(handle))
+                    .path("sourceArn")
+                    .asText();
+        } catch (IOException e) {
+            throw new IllegalArgumentException("this is not the handle of a move: " + handle, e);
+        }
+        while (true) {
+            MoveInfo move = client.queues().listMoves(source, MOVES_KEPT).stream()
+                    .filter(listed -> listed.redriveHandle().equals(handle))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(source + " no longer lists the move " + handle));
+            if (!List.of("RUNNING", "CANCELLING").contains(move.status())) {
+                return move;
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
     }
 
     /** The queue that messages are moved out of. */

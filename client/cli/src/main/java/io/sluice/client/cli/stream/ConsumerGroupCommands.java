@@ -164,9 +164,8 @@ final class ConsumerGroupCommands implements Runnable {
                 var resets = dryRun
                         ? groups.previewReset(named.stream, named.group, shard, position)
                         : groups.reset(named.stream, named.group, shard, position);
-                List<Map<String, Object>> shards = resets.stream()
-                        .map(ConsumerGroupCommands::fields)
-                        .toList();
+                List<Map<String, Object>> shards =
+                        resets.stream().map(ConsumerGroupCommands::fields).toList();
                 out.print(
                         () -> Fields.of("dry_run", dryRun, "shards", shards),
                         () -> Output.rows(shards) + (dryRun ? "\ndry run: nothing changed" : ""));

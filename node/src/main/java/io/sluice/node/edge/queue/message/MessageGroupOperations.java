@@ -1,5 +1,7 @@
 package io.sluice.node.edge.queue.message;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.sluice.api.v1.ListMessageGroupsRequest;
 import io.sluice.api.v1.ListMessageGroupsResponse;
 import io.sluice.api.v1.MessageGroup;
@@ -27,11 +29,14 @@ import io.sluice.node.edge.queue.routing.QueuePages;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupEntry;
 import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.model.queue.GroupState;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +60,7 @@ public final class MessageGroupOperations {
                         request.getQueueUrl(),
                         request.getRequestId(),
                         ApiOperation.SET_GROUP_POLICY,
-                        queue -> policy(request).then(policy -> Validated.good(new GroupChange.SetPolicy(policy))))
+                        queue -> policy(request).compose(policy -> completedFuture(new GroupChange.SetPolicy(policy))))
                 .thenApply(reply -> SetGroupPolicyResponse.getDefaultInstance());
     }
 
@@ -82,13 +87,55 @@ public final class MessageGroupOperations {
                         request.getQueueUrl(),
                         request.getRequestId(),
                         ApiOperation.SKIP_MESSAGE_GROUP_HEAD,
-                        queue -> group(request.getMessageGroupId())
-                                .then(group -> Validated.good(new GroupChange.Skip(group, request.getDiscard()))))
+                        queue -> skipOf(request)
+                                .compose(skip -> routing.format(queue.tablet()) >= Format.CHECKED_SKIPS
+                                        ? completedFuture(skip)
+                                        : checkedBeforehand(call, queue, skip, 0)))
                 .thenApply(reply -> SkipMessageGroupHeadResponse.newBuilder()
                         .setMessageId(reply.skipped()
                                 .map(origin -> routing.messageIds().of(origin.queue(), origin.sequence()))
                                 .orElse(""))
                         .build());
+    }
+
+    private Validated<GroupChange.Skip> skipOf(SkipMessageGroupHeadRequest request) {
+        String named = request.getMessageId();
+        Optional<Selection.Id> message =
+                routing.messageIds().read(named).map(id -> new Selection.Id(id.queue(), id.sequence()));
+        if (message.isEmpty() && !named.isEmpty()) {
+            return Validated.bad(QueueErrors.value(named, "MessageId", "It is no message id of this cluster."));
+        }
+        return group(request.getMessageGroupId())
+                .then(group ->
+                        Validated.good(new GroupChange.Skip(group, request.getDiscard(), message, message.isEmpty())));
+    }
+
+    /** A tablet of an earlier format cannot check a skip, so this reads the first message just before it. */
+    private CompletableFuture<GroupChange> checkedBeforehand(
+            ApiCall call, LocatedResource queue, GroupChange.Skip skip, long after) {
+        var query = new QueueQuery.ListGroups(queue.id(), Optional.empty(), after, Limits.GROUPS_PAGE_MAX);
+        return routing.query(call, queue.tablet(), query).thenCompose(reply -> {
+            QueueReply.Groups page = QueueRouting.expect(QueueReply.Groups.class, reply, queue.name());
+            for (GroupEntry group : page.groups()) {
+                if (group.name().equals(skip.group()) && group.head().isPresent()) {
+                    return checked(skip, group, group.head().get());
+                }
+            }
+            return page.next() == 0
+                    ? ApiFailure.future(QueueErrors.missingGroup(skip.group(), queue.name()))
+                    : checkedBeforehand(call, queue, skip, page.next());
+        });
+    }
+
+    private static CompletableFuture<GroupChange> checked(
+            GroupChange.Skip skip, GroupEntry group, MessageOrigin first) {
+        if (skip.allows(first, group.headReceives(), group.untilMillis() != 0, group.state() == GroupState.PARKED)) {
+            return completedFuture(new GroupChange.Skip(skip.group(), skip.discard()));
+        }
+        return ApiFailure.future(
+                skip.onlyIfStuck()
+                        ? QueueErrors.firstOfGroupNotStuck(skip.group())
+                        : QueueErrors.notFirstOfGroup(skip.group()));
     }
 
     public CompletableFuture<ParkMessageGroupResponse> park(ApiCall call, ParkMessageGroupRequest request) {
@@ -98,7 +145,7 @@ public final class MessageGroupOperations {
                         request.getRequestId(),
                         ApiOperation.PARK_MESSAGE_GROUP,
                         queue -> group(request.getMessageGroupId())
-                                .then(group -> Validated.good(new GroupChange.Park(group))))
+                                .compose(group -> completedFuture(new GroupChange.Park(group))))
                 .thenApply(reply -> ParkMessageGroupResponse.getDefaultInstance());
     }
 
@@ -109,7 +156,7 @@ public final class MessageGroupOperations {
                         request.getRequestId(),
                         ApiOperation.RESUME_MESSAGE_GROUP,
                         queue -> group(request.getMessageGroupId())
-                                .then(group -> Validated.good(new GroupChange.Resume(group))))
+                                .compose(group -> completedFuture(new GroupChange.Resume(group))))
                 .thenApply(reply -> ResumeMessageGroupResponse.getDefaultInstance());
     }
 
@@ -120,7 +167,7 @@ public final class MessageGroupOperations {
                         request.getQueueUrl(),
                         request.getRequestId(),
                         ApiOperation.RELEASE_MESSAGE_GROUP,
-                        queue -> receipt(queue, handle))
+                        queue -> receipt(queue, handle).compose(CompletableFuture::completedFuture))
                 .thenApply(reply -> ReleaseMessageGroupResponse.newBuilder()
                         .setReleased((int) reply.messages())
                         .build());
@@ -146,7 +193,7 @@ public final class MessageGroupOperations {
             String queueUrl,
             String requestId,
             ApiOperation operation,
-            Function<LocatedResource, Validated<? extends GroupChange>> read) {
+            Function<LocatedResource, CompletableFuture<GroupChange>> read) {
         return routing.locate(call, queueUrl).thenCompose(queue -> {
             boolean ofTenants =
                     operation == ApiOperation.PARK_MESSAGE_GROUP || operation == ApiOperation.RESUME_MESSAGE_GROUP;
@@ -154,7 +201,7 @@ public final class MessageGroupOperations {
                 return ApiFailure.future(QueueErrors.noGroups());
             }
             return read.apply(queue)
-                    .compose(change -> ids.of(call, requestId, operation, queue.name())
+                    .thenCompose(change -> ids.of(call, requestId, operation, queue.name())
                             .compose(id -> routing.execute(
                                     call, queue, id.only(), new QueueCommand.ChangeGroups(queue.id(), change))))
                     .thenApply(reply -> QueueRouting.expect(QueueReply.GroupChanged.class, reply, queue.name()));

@@ -66,7 +66,8 @@ public final class DeadLetterTargets {
         if (target.isEmpty()) {
             return bad(policy, "Dead letter target does not exist.");
         }
-        if (target.get().equals(source)) {
+        // Such a policy has no effect. SQS accepts it, so AWS's protocols do.
+        if (call.isGrpc() && target.get().equals(source)) {
             return bad(policy, "A queue cannot be its own dead-letter queue.");
         }
         if (arn.isFifo() != source.name().endsWith(Names.FIFO_SUFFIX)) {

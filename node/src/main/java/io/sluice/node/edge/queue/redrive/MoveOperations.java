@@ -46,6 +46,9 @@ public final class MoveOperations {
     private static final String SOURCE = "SourceArn";
     private static final String DESTINATION = "DestinationArn";
 
+    /** The failure reason of a redrive that has given up on some of its messages. */
+    private static final String LEFT_BEHIND = "MessagesLeftBehind";
+
     private final QueueRouting routing;
     private final QueueAddresses addresses;
     private final CallIds ids;
@@ -170,6 +173,9 @@ public final class MoveOperations {
                         .setScanned(selection.scanned())
                         .setLeftBehind(selection.pass().passedOver())
                         .addAllTargetQueues(selection.targets()));
+        if (move.state() == MoveState.COMPLETED && entry.getLeftBehind() > 0) {
+            entry.setStatus(MoveState.FAILED.name()).setFailureReason(LEFT_BEHIND);
+        }
         if (move.state() == MoveState.RUNNING) {
             entry.setTaskHandle(TaskHandles.of(source.id(), move.number(), sourceArn));
         }

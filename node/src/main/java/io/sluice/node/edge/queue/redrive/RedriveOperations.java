@@ -1,5 +1,6 @@
 package io.sluice.node.edge.queue.redrive;
 
+import com.google.common.hash.Hashing;
 import io.sluice.api.v1.DeadLetterGroup;
 import io.sluice.api.v1.ListDeadLetterGroupsRequest;
 import io.sluice.api.v1.ListDeadLetterGroupsResponse;
@@ -183,11 +184,12 @@ public final class RedriveOperations {
                                     .map(MessageIds.Origin::sequence);
                             return number.isEmpty()
                                     ? ApiFailure.future(QueueErrors.missingTask())
-                                    : undo(call, found.orElseThrow(), number.get());
+                                    : undo(call, request.getRequestId(), found.orElseThrow(), number.get());
                         }));
     }
 
-    private CompletableFuture<UndoRedriveResponse> undo(ApiCall call, LocatedResource source, long number) {
+    private CompletableFuture<UndoRedriveResponse> undo(
+            ApiCall call, String requestId, LocatedResource source, long number) {
         return routing.query(call, source.tablet(), new QueueQuery.ListMoves(source.id()))
                 .thenCompose(reply -> {
                     Optional<MoveEntry> move =
@@ -196,7 +198,7 @@ public final class RedriveOperations {
                                     .findFirst();
                     ApiError error = problem(move);
                     return error == null
-                            ? undo(call, source, move.orElseThrow())
+                            ? undo(call, requestId, source, move.orElseThrow())
                             : ApiFailure.<UndoRedriveResponse>future(error);
                 });
     }
@@ -213,9 +215,10 @@ public final class RedriveOperations {
                 : null;
     }
 
-    private CompletableFuture<UndoRedriveResponse> undo(ApiCall call, LocatedResource source, MoveEntry move) {
+    private CompletableFuture<UndoRedriveResponse> undo(
+            ApiCall call, String requestId, LocatedResource source, MoveEntry move) {
         BrowseFilter filter = new BrowseFilter(
-                List.of(BrowsedState.VISIBLE),
+                List.of(BrowsedState.VISIBLE, BrowsedState.DELAYED),
                 "",
                 0,
                 Long.MAX_VALUE,
@@ -232,7 +235,8 @@ public final class RedriveOperations {
                     .thenCompose(allowed -> routing.find(call, DELETE, name))
                     .thenCompose(queue -> queue.isEmpty()
                             ? CompletableFuture.completedFuture(Optional.empty())
-                            : takeBack(call, queue.get(), filter, back).thenApply(Optional::of)));
+                            : takeBack(call, requestId, queue.get(), filter, back)
+                                    .thenApply(Optional::of)));
         }
         return CompletableFuture.allOf(started.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
@@ -243,9 +247,14 @@ public final class RedriveOperations {
     }
 
     private CompletableFuture<String> takeBack(
-            ApiCall call, LocatedResource from, BrowseFilter filter, Destination back) {
+            ApiCall call, String requestId, LocatedResource from, BrowseFilter filter, Destination back) {
         var command = new QueueCommand.StartMove(from.id(), Optional.of(back), 0, Optional.of(filter));
-        return routing.startMove(call, from, ids.fresh(ApiOperation.UNDO_REDRIVE), command)
+        // Each queue needs an id of its own, and only a request id without a counter is combined with the queue's name.
+        String text = requestId.isEmpty()
+                ? ""
+                : Hashing.sha256().hashUnencodedChars(requestId).toString();
+        return ids.of(call, text, ApiOperation.UNDO_REDRIVE, from.name())
+                .compose(id -> routing.startMove(call, from, id, command))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, from.name()))
                 .thenApply(begun -> handle(from, begun.number()));
     }

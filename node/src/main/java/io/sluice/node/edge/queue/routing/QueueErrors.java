@@ -280,6 +280,8 @@ public final class QueueErrors {
             case NO_PRIORITIES -> noPriorities();
             case TOO_MANY_PARKED -> tooManyParked(detail, queue);
             case GROUP_MISSING -> missingGroup(detail, queue);
+            case NOT_FIRST_OF_GROUP -> notFirstOfGroup(detail);
+            case FIRST_OF_GROUP_NOT_STUCK -> firstOfGroupNotStuck(detail);
             case NO_DEAD_LETTERS -> noDeadLetters(queue);
             case TOO_MANY -> new ApiError(ErrorShape.OVER_LIMIT, "The cluster has no room for more queues.");
             case LIMIT_REACHED, BYTES_QUOTA_REACHED, RESOURCES_QUOTA_REACHED ->
@@ -308,7 +310,17 @@ public final class QueueErrors {
         };
     }
 
-    private static ApiError missingGroup(String group, ResourceName queue) {
+    public static ApiError notFirstOfGroup(String group) {
+        return invalid("Nothing was skipped: that message is not the first of message group " + group
+                + ". It may have left meanwhile.");
+    }
+
+    public static ApiError firstOfGroupNotStuck(String group) {
+        return invalid("Nothing was skipped: the first message of message group " + group + " has not failed yet, or"
+                + " a consumer is working on it. To skip it anyway, name its id, which 'sluice group list' shows.");
+    }
+
+    public static ApiError missingGroup(String group, ResourceName queue) {
         return new ApiError(
                 ErrorShape.RESOURCE_NOT_FOUND,
                 "Message group " + group + " of queue " + queue.name() + " has no message that is not delayed.");

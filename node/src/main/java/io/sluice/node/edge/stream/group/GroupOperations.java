@@ -1,7 +1,5 @@
 package io.sluice.node.edge.stream.group;
 
-import io.sluice.node.model.stream.LeaseState;
-import java.util.Set;
 import io.sluice.api.v1.DeleteConsumerGroupRequest;
 import io.sluice.api.v1.DeleteConsumerGroupResponse;
 import io.sluice.api.v1.DescribeConsumerGroupRequest;
@@ -33,11 +31,13 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
+import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -178,7 +178,8 @@ record GroupOperations(GroupServices services, PipeResources resources) {
                         to -> lag(call, map, to.shard(), checkpoints.getOrDefault(to.shard(), 0L))
                                 .thenCombine(
                                         lag(call, map, to.shard(), to.next()),
-                                        (before, after) -> counted(to.shard(), before, after, beingRead.contains(to.shard()))))
+                                        (before, after) ->
+                                                counted(to.shard(), before, after, beingRead.contains(to.shard()))))
                 .thenApply(shards -> ResetConsumerGroupResponse.newBuilder()
                         .addAllShards(shards)
                         .build());

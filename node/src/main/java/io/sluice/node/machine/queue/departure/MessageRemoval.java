@@ -25,13 +25,16 @@ public interface MessageRemoval {
     /** Whether a message that cannot be removed now may be later: it is in flight or delayed. */
     boolean isHeldBack(long sequence);
 
+    /** Whether a message exists, and waits for the end of its delay. */
+    boolean isDelayed(long sequence);
+
     /** How often a message was received, in any queue. */
     long receives(long sequence);
 
     /** The message group of an existing message, if it has one. */
     Optional<String> group(long sequence);
 
-    /** Removes a message that {@link #canTake} allows. */
+    /** Removes a message that {@link #canTake} allows, or that is delayed. */
     MessageSnapshot take(long sequence);
 
     /** What a message was before a redrive brought it here. */

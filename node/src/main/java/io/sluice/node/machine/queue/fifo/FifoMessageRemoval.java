@@ -90,6 +90,14 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
     }
 
     @Override
+    public boolean isDelayed(long sequence) {
+        return queue.messages()
+                .find(sequence)
+                .filter(row -> row.state() == FifoEntryRow.State.DELAYED)
+                .isPresent();
+    }
+
+    @Override
     public long receives(long sequence) {
         return queue.messages().get(sequence).map(FifoEntryRow::receives).orElse(0L);
     }

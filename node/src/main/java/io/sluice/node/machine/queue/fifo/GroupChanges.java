@@ -49,7 +49,7 @@ public final class GroupChanges {
             return new Reply.Rejected(RejectionCode.GROUP_MISSING, name);
         }
         if (change instanceof GroupChange.Skip skip) {
-            return changes.skip(group.get(), skip.discard());
+            return changes.skip(group.get(), skip);
         }
         if (change instanceof GroupChange.Park) {
             group.get().parkedMillis = group.get().parkedMillis == 0 ? context.nowMillis() : group.get().parkedMillis;
@@ -80,7 +80,7 @@ public final class GroupChanges {
                 queue.messages().get(group.forgiven).map(FifoEntryRow::receives).orElse(0L);
     }
 
-    private Reply skip(FifoGroup group, boolean discard) {
+    private Reply skip(FifoGroup group, GroupChange.Skip skip) {
         long sequence = group.first();
         Optional<FifoEntryRow> row = queue.messages().get(sequence);
         if (row.isEmpty()) {
@@ -88,7 +88,12 @@ public final class GroupChanges {
         }
         FifoMessageRemoval departures = new FifoMessageRemoval(queue, context.tx());
         MessageOrigin origin = departures.origin(sequence);
-        if (discard) {
+        if (!skip.allows(origin, row.get().receives(), row.get().state() == State.LEASED, group.parkedMillis != 0)) {
+            return new Reply.Rejected(
+                    skip.onlyIfStuck() ? RejectionCode.FIRST_OF_GROUP_NOT_STUCK : RejectionCode.NOT_FIRST_OF_GROUP,
+                    group.name);
+        }
+        if (skip.discard()) {
             queue.messages().remove(sequence, row.get());
             Traces.discarded(sequence, queue.ledger().base(), context);
         } else {

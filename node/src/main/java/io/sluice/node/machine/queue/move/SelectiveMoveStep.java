@@ -9,6 +9,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageRemoval;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.RedriveSource;
@@ -111,7 +112,9 @@ public final class SelectiveMoveStep {
 
     private void attempt(long sequence, MoveRow row, long most, SkippedMessages skipped) {
         Optional<String> group = removal.group(sequence);
-        boolean canTake = removal.canTake(sequence);
+        // An undo must not wait for the end of a delay, because consumers would get the message first.
+        boolean takesDelayed = undoes(row) && context.moment().format() >= Format.UNDO_OF_DELAYED;
+        boolean canTake = removal.canTake(sequence) || (takesDelayed && removal.isDelayed(sequence));
         if (undoes(row) && removal.receives(sequence) > 0) {
             // Somebody has received it since the redrive that this one undoes.
             return;

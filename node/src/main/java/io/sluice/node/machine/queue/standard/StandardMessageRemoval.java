@@ -135,6 +135,13 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
     }
 
     @Override
+    public boolean isDelayed(long sequence) {
+        return held.find(sequence)
+                .filter(row -> row.state() == MessageStateRow.State.DELAYED)
+                .isPresent();
+    }
+
+    @Override
     public long receives(long sequence) {
         return held.get(sequence).map(MessageStateRow::receives).orElse(0L);
     }
