@@ -217,8 +217,8 @@ edge:
   # DeliveriesWaiting. gRPC and the command line always do.
   showAddedAttributes: true
 
-# Deliveries of topics that leave the cluster; the same on every node. Email, SMS and push are only captured until
-# their provider is named here.
+# Deliveries of topics that leave the cluster; the same on every node. Email, SMS and push need their provider
+# to be named here.
 topics:
   # Ranges inside your network that HTTP subscriptions, handlers and Firehose's HTTP deliveries may reach, such as
   # 10.20.0.0/16. Without them only public addresses are reached.
@@ -229,6 +229,10 @@ topics:
 
   # How long one attempt may take. 1s to 1m.
   timeout: 15s
+
+  # Whether email, SMS and push without a provider are recorded for `sluice topic captured` instead of failing: auto,
+  # always or never. auto: only in development mode (see access.mode). Use always on a staging cluster.
+  capture: auto
 
   # smtp://HOST:PORT, smtp+starttls://USER@HOST:PORT or smtps://USER@HOST:PORT; the user is optional.
   smtpUrl: ""

@@ -41,7 +41,7 @@ export function Inbox({ query: { to, page } }) {
   const found = useLoad(() => call('Topic/ListSubscriptions', { nextToken: page }), [page], false);
   return [
     heading('Mail, SMS, push'),
-    hint('Without a provider, these messages are captured here instead of being sent.'),
+    hint('In development mode, messages without a provider are captured here instead of being sent.'),
     card(
       '',
       loaded(found, ({ subscriptions, nextToken }) => {

@@ -24,6 +24,7 @@ public enum SharedCluster {
                         .with(
                                 "SLUICE_FIREHOSE_BUCKETS",
                                 "[{name: unmounted, location: /nonexistent, accounts: [515151515151, 565656565656]}]")
+                        .with("SLUICE_TOPICS_CAPTURE", "always")
                         .with("SLUICE_TOPICS_ALLOWED_NETWORKS", "[127.0.0.1/32]");
             case SHORT_LOGS ->
                 ClusterPlan.ofThree()

@@ -120,7 +120,7 @@ final class ApiServers {
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
         http.metricsAccess().use(access.callers(), edge.account());
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
-        ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
+        ProviderClients providers = ProviderSetup.open(config.topics(), access.mode(), running.members(), tasks);
         shutdown.add("providers", providers::close);
         DeliveryParts deliveries = deliveries(parts, edge, config.topics(), running, access, providers, http);
         prepareSigner(deliveries.signer(), config, running, tasks);

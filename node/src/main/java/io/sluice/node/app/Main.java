@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.sluice.node.edge.AccessMode;
 import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
@@ -60,7 +61,7 @@ public final class Main {
                 default -> config = new ConfigLoader(environment).load(arguments.config());
             }
             if (arguments.action() == Arguments.Action.CHECK_CONFIG) {
-                ProviderSetup.read(config.topics());
+                ProviderSetup.read(config.topics(), AccessMode.KEYS);
                 IssuerSetup.of(config.access().issuers(), Runnable::run);
             }
         } catch (IllegalArgumentException senseless) {

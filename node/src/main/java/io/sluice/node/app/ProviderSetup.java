@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.sluice.node.edge.AccessMode;
 import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.app.tls.TrustedAuthorities;
@@ -21,17 +22,17 @@ final class ProviderSetup {
 
     private ProviderSetup() {}
 
-    static ProviderClients open(ProviderSettings settings, Members members, PeriodicTasks tasks) throws StartException {
+    static ProviderClients open(ProviderSettings settings, AccessMode access, Members members, PeriodicTasks tasks) throws StartException {
         AddressGuard guard = new AddressGuard(settings.allowedNetworks());
         Runnable follow =
                 () -> guard.protect(members.all().stream().map(members::address).toList());
         follow.run();
         tasks.every(MEMBERS_MILLIS, "member-addresses", follow);
-        return new ProviderClients(read(settings), guard);
+        return new ProviderClients(read(settings, access), guard);
     }
 
     /** Reads the files that the settings name. */
-    static ProviderConfig read(ProviderSettings settings) throws StartException {
+    static ProviderConfig read(ProviderSettings settings, AccessMode access) throws StartException {
         try {
             return new ProviderConfig(
                     settings.timeout(),
@@ -45,10 +46,19 @@ final class ProviderSetup {
                     settings.smsOriginationNumbers(),
                     settings.smsInParts(),
                     new ProviderConfig.PushUrls(
-                            settings.fcmUrl(), settings.fcmTokenUrl(), settings.apnsUrl(), settings.apnsSandboxUrl()));
+                            settings.fcmUrl(), settings.fcmTokenUrl(), settings.apnsUrl(), settings.apnsSandboxUrl()),
+                    captures(settings.capture(), access));
         } catch (IOException e) {
             throw new StartException(ExitCode.CONFIG, "topics: " + e.getMessage(), e);
         }
+    }
+
+    static boolean captures(ProviderSettings.Capture capture, AccessMode access) {
+        return switch (capture) {
+            case AUTO -> access == AccessMode.DEVELOPMENT;
+            case ALWAYS -> true;
+            case NEVER -> false;
+        };
     }
 
     private static Optional<ProviderConfig.Login> smsLogin(ProviderSettings settings) throws IOException {

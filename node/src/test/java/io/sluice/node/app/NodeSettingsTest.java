@@ -2,6 +2,9 @@ package io.sluice.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
@@ -24,6 +27,13 @@ import org.junit.jupiter.api.Test;
 
 class NodeSettingsTest {
     private final NodeConfig defaults = NodeConfig.defaults();
+
+    @ParameterizedTest
+    @CsvSource({"AUTO, DEVELOPMENT, true", "AUTO, KEYS, false", "ALWAYS, KEYS, true", "NEVER, DEVELOPMENT, false"})
+    void messagesAreCapturedOnlyInDevelopmentModeOrOnRequest(
+            ProviderSettings.Capture setting, AccessMode access, boolean captures) {
+        assertThat(ProviderSetup.captures(setting, access)).isEqualTo(captures);
+    }
 
     @Test
     void theDefaultsOfTheFileAreThoseOfTheFloors() {

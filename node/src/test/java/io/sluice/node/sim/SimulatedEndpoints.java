@@ -124,6 +124,16 @@ final class SimulatedEndpoints implements Providers {
     }
 
     @Override
+    public Optional<String> smsProblem() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> pushProblem(String platform) {
+        return Optional.empty();
+    }
+
+    @Override
     public String smsSender() {
         return "";
     }

@@ -15,6 +15,7 @@ public record ProviderSettings(
         List<String> allowedNetworks,
         String caFile,
         Duration timeout,
+        Capture capture,
         String smtpUrl,
         String smtpPasswordFile,
         String mailFrom,
@@ -29,6 +30,13 @@ public record ProviderSettings(
         String apnsSandboxUrl,
         String signingCertUrl)
         implements Section {
+    /** When a message without a provider is recorded instead of failing. */
+    public enum Capture {
+        /** Only in development mode. */
+        AUTO,
+        ALWAYS,
+        NEVER
+    }
     public ProviderSettings {
         allowedNetworks = List.copyOf(allowedNetworks);
         allowedNetworks.forEach(range ->
@@ -52,6 +60,7 @@ public record ProviderSettings(
                 List.of(),
                 "",
                 Duration.ofSeconds(15),
+                Capture.AUTO,
                 "",
                 "",
                 "no-reply@localhost",

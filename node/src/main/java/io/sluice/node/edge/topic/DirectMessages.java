@@ -62,6 +62,7 @@ record DirectMessages(TopicRouting routing, EndpointRules providers, PayloadCiph
         TopicErrors.require(
                 PhoneNumbers.isValid(phone), "PhoneNumber Reason: " + phone + " is not valid to publish to");
         TopicErrors.require(payload.getBody().toStringUtf8().length() <= Sms.CHARS_MAX, "Message too long");
+        TopicErrors.requireNone(providers.smsProblem(), "PhoneNumber");
         TopicErrors.require(
                 payload.getAttributesList().stream()
                         .filter(attribute -> attribute.getName().equals(Sms.ORIGINATION_NUMBER))
@@ -80,6 +81,7 @@ record DirectMessages(TopicRouting routing, EndpointRules providers, PayloadCiph
         ObjectNode notification = PushPayloads.of(device.platform(), payload)
                 .orElseThrow(() -> TopicErrors.invalid(invalid + "malformed"));
         TopicErrors.require(PushPayloads.fits(device.platform(), notification), invalid + "too long");
+        TopicErrors.requireNone(providers.pushProblem(device.platform()), "TargetArn");
         return routing.account(call, device.application().key())
                 .thenCompose(account -> account.read(
                                 device.key(), device.application().key())

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** How an attempt to deliver ended. */
 public enum AttemptOutcome {
     DELIVERED(1),
-    /** No provider is configured, so the message was only recorded. */
+    /** The message was only recorded, on a node without a provider that is meant for tests. */
     CAPTURED(2),
     RETRYING(3),
     /** There will be no further attempt. */

@@ -1,5 +1,8 @@
 package io.sluice.node.worker.outbound;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.edge.resource.JsonObjects;
+import java.util.stream.Stream;
 import com.google.common.base.Throwables;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +69,19 @@ public record Answer(Verdict verdict, int status, String text, long pauseMillis)
                 0,
                 "the provider failed: "
                         + Throwables.getRootCause(thrown).getClass().getSimpleName());
+    }
+
+    /** Some providers answer a failure with status 200, and tell it only in their JSON. */
+    Answer unlessBodyReportsFailure() {
+        JsonNode body = JsonObjects.parseValue(text);
+        boolean failed = Stream.of("error", "errors").map(body::path).anyMatch(Answer::namesError)
+                || Stream.of("success", "ok").anyMatch(name -> !body.path(name).asBoolean(true))
+                || body.path("status").asText().matches("(?i)error|fail(ed|ure)?|rejected");
+        return verdict == Verdict.DELIVERED && failed ? as(Verdict.REFUSED) : this;
+    }
+
+    private static boolean namesError(JsonNode value) {
+        return value.isContainerNode() ? !value.isEmpty() : !value.asText().matches("(?i)|0|false|null|none");
     }
 
     Answer as(Verdict other) {

@@ -21,8 +21,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * All ways out, each opened on first use. Without a provider, a message is captured. Callers bound how many attempts
- * are on their way.
+ * All ways out, each opened on first use. Without a provider, a message fails or is captured. Callers bound how many
+ * attempts are on their way.
  */
 public final class ProviderClients implements Providers, AutoCloseable {
     private static final int BLOCKING_THREADS = 8;
@@ -72,6 +72,30 @@ public final class ProviderClients implements Providers, AutoCloseable {
     }
 
     @Override
+    public Optional<String> smsProblem() {
+        return config.sms().isPresent() ? Optional.empty() : lacking("SMS", "smsUrl");
+    }
+
+    @Override
+    public Optional<String> pushProblem(String platform) {
+        return push.serves(platform) ? Optional.empty() : lacking(platform, PushClient.setting(platform));
+    }
+
+    /** Empty if messages are captured. Without a setting, Sluice has no client for the service. */
+    private Optional<String> lacking(String service, String setting) {
+        return Optional.of(
+                        setting.isEmpty()
+                                ? "Sluice cannot send to " + service
+                                : "the cluster has no provider for " + service + "; its operator must set topics."
+                                        + setting)
+                .filter(reason -> !config.captures());
+    }
+
+    private static CompletableFuture<Answer> unsent(Optional<String> problem, String message) {
+        return CompletableFuture.completedFuture(problem.map(Answer::refused).orElseGet(() -> Answer.captured(message)));
+    }
+
+    @Override
     public boolean maySendFrom(String number) {
         return config.sms().isEmpty()
                 || number.equals(config.smsSender())
@@ -101,8 +125,9 @@ public final class ProviderClients implements Providers, AutoCloseable {
     @Override
     public CompletableFuture<Answer> send(Mailer.Mail mail) {
         return mailer.map(smtp -> CompletableFuture.supplyAsync(() -> smtp.send(mail), mailing))
-                .orElseGet(() -> CompletableFuture.completedFuture(
-                        Answer.captured("To: " + mail.to() + "\nSubject: " + mail.subject() + "\n\n" + mail.text())));
+                .orElseGet(() -> unsent(
+                        lacking("email", "smtpUrl"),
+                        "To: " + mail.to() + "\nSubject: " + mail.subject() + "\n\n" + mail.text()));
     }
 
     @Override
@@ -112,13 +137,14 @@ public final class ProviderClients implements Providers, AutoCloseable {
         }
         return config.sms()
                 .map(gateway -> toGateway(gateway, sms))
-                .orElseGet(() -> CompletableFuture.completedFuture(
-                        Answer.captured("To: " + sms.to() + "\nFrom: " + sms.from() + "\n\n" + sms.text())));
+                .orElseGet(() -> unsent(smsProblem(), "To: " + sms.to() + "\nFrom: " + sms.from() + "\n\n" + sms.text()));
     }
 
     @Override
     public CompletableFuture<Answer> send(Push notification) {
-        return push.send(notification);
+        return push.serves(notification.platform())
+                ? push.send(notification).thenApply(Answer::unlessBodyReportsFailure)
+                : unsent(pushProblem(notification.platform()), notification.toString());
     }
 
     private CompletableFuture<Answer> toGateway(ProviderConfig.Login gateway, Sms sms) {
@@ -139,7 +165,7 @@ public final class ProviderClients implements Providers, AutoCloseable {
                 .thenApply(answer -> switch (answer.status()) {
                     case 401 -> Answer.of(Answer.Verdict.TEMPORARY, 401, "the gateway refuses the operator's token");
                     case 410 -> answer.as(Answer.Verdict.GONE);
-                    default -> answer;
+                    default -> answer.unlessBodyReportsFailure();
                 });
     }
 

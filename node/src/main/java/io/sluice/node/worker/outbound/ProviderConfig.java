@@ -11,6 +11,7 @@ import javax.net.ssl.X509TrustManager;
  * The operator's providers.
  *
  * @param trust empty to trust the system's authorities
+ * @param captures whether a message without a provider is recorded instead of failing
  */
 public record ProviderConfig(
         Duration timeout,
@@ -21,7 +22,8 @@ public record ProviderConfig(
         String smsSender,
         List<String> smsOriginationNumbers,
         boolean smsInParts,
-        PushUrls push) {
+        PushUrls push,
+        boolean captures) {
     /** A server, whose URL may name a user. */
     public record Login(URI url, String password) {
         String user() {

@@ -62,9 +62,21 @@ final class PushClient implements AutoCloseable {
                 .build(CacheLoader.from(key -> newClient.get()));
     }
 
-    /** Empty also if the platform's messages are only captured. */
+    boolean serves(String platform) {
+        return !url(platform).isEmpty();
+    }
+
+    /** The setting that names a platform's service; empty if this client does not know the platform. */
+    static String setting(String platform) {
+        if (Push.isApple(platform)) {
+            return platform.endsWith("_SANDBOX") ? "apnsSandboxUrl" : "apnsUrl";
+        }
+        return platform.equals("GCM") ? "fcmUrl" : "";
+    }
+
+    /** Empty also for a platform that this client does not serve. */
     Optional<String> credentialProblem(String platform, String credential) {
-        if (url(platform).isEmpty()) {
+        if (!serves(platform)) {
             return Optional.empty();
         }
         boolean apple = Push.isApple(platform);
@@ -76,10 +88,8 @@ final class PushClient implements AutoCloseable {
         return trial.isPresent() ? Optional.empty() : Optional.of(apple ? NO_APPLE_KEY : NO_SERVICE_ACCOUNT);
     }
 
+    /** Only for a platform that this client serves. */
     CompletableFuture<Answer> send(Push push) {
-        if (url(push.platform()).isEmpty()) {
-            return CompletableFuture.completedFuture(Answer.captured(push.toString()));
-        }
         return tokens.computeIfAbsent(
                         signer(push), any -> Push.isApple(push.platform()) ? appleToken(push) : googleToken(push))
                 .thenCompose(token -> sendWith(token, push));

@@ -218,7 +218,7 @@ final class HttpPosterTest {
                 "",
                 List.of(),
                 false,
-                new ProviderConfig.PushUrls("", "", "", ""));
+                new ProviderConfig.PushUrls("", "", "", ""), false);
     }
 
     private HttpPoster poster(Duration timeout) {

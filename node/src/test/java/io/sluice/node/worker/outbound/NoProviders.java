@@ -15,7 +15,7 @@ public final class NoProviders {
             "",
             List.of(),
             false,
-            new ProviderConfig.PushUrls("", "", "", ""));
+            new ProviderConfig.PushUrls("", "", "", ""), false);
 
     private NoProviders() {}
 }

@@ -2,6 +2,7 @@ package io.sluice.node.worker.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpServer;
 import io.sluice.node.edge.resource.Urls;
@@ -76,6 +77,41 @@ final class ProviderAnswersTest {
                 .isEqualTo(3_600_000);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"error": "no credit"}               | REFUSED
+            {"errors": [{"code": 21}]}           | REFUSED
+            {"success": false}                   | REFUSED
+            {"status": "FAILED"}                 | REFUSED
+            {"error": null, "errors": []}        | DELIVERED
+            {"error": 0, "status": "queued"}     | DELIVERED
+            OK                                   | DELIVERED
+            """)
+    void aGatewayMayReportAFailureWithStatus200(String body, Answer.Verdict expected) throws IOException {
+        Answer answer = clients(serveHttp(200, "", body))
+                .send(new Sms("id", "+15555550100", "Shop", "text"))
+                .join();
+
+        assertThat(answer.verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void withoutAProviderEachKindOfMessageFailsAndSaysWhy() {
+        try (ProviderClients clients = new ProviderClients(NoProviders.CONFIG, new AddressGuard(List.of()))) {
+            Stream<CompletableFuture<Answer>> pushed = Stream.of("GCM", "APNS", "APNS_SANDBOX", "ADM")
+                    .map(platform -> clients.send(new Push(
+                            platform, Map.of(), "ab", JsonNodeFactory.instance.objectNode(), Map.of(), Optional.empty())));
+            Stream<CompletableFuture<Answer>> others = Stream.of(
+                    clients.send(new Sms("id", "+15555550100", "Shop", "text")),
+                    clients.send(new Mailer.Mail("a@example.test", "Shop", "Hello", "text", "id", "")));
+
+            assertThat(Stream.concat(pushed, others).map(CompletableFuture::join))
+                    .allMatch(answer -> answer.verdict() == Answer.Verdict.REFUSED)
+                    .map(answer -> answer.text().replaceFirst(".*[ .]", ""))
+                    .containsExactly("fcmUrl", "apnsUrl", "apnsSandboxUrl", "ADM", "smsUrl", "smtpUrl");
+        }
+    }
+
     @Test
     void aGatewayThatRefusesTheTokenIsTriedAgain() throws IOException {
         ProviderClients clients = clients(serveHttp(401, "", "expired"));
@@ -137,7 +173,7 @@ final class ProviderAnswersTest {
                         "Shop",
                         List.of("+15555550199"),
                         false,
-                        new ProviderConfig.PushUrls(url, url + "/token", "", "")),
+                        new ProviderConfig.PushUrls(url, url + "/token", "", ""), false),
                 new AddressGuard(List.of("127.0.0.1/32")));
         stops.add(clients::close);
         return clients;

@@ -8,6 +8,12 @@ public interface EndpointRules {
     /** False if the URL itself shows that a request to it would be refused. */
     boolean mayPost(URI url);
 
+    /** Why every SMS would fail. */
+    Optional<String> smsProblem();
+
+    /** Why every notification for this platform would fail. */
+    Optional<String> pushProblem(String platform);
+
     /** The sender of SMS where an account names none. */
     String smsSender();
 

@@ -78,7 +78,19 @@ public record SubscriptionEndpoints(TopicArns arns, EndpointRules providers) {
                 fifoTopic || !protocol.equals(Subscriber.QUEUE) || !Names.isFifo(subscriber.endpoint()),
                 "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed to standard SNS topics");
         TopicErrors.require(!fifoTopic || !subscriber.isOutside(), "Invalid protocol type: " + protocol);
+        TopicErrors.requireNone(providerProblem(call, subscriber), "Protocol");
         return subscriber;
+    }
+
+    /** Email needs no check: without a provider its confirmation fails, and the subscription stays pending. */
+    private Optional<String> providerProblem(ApiCall call, Subscriber subscriber) {
+        return switch (subscriber.protocol()) {
+            case PhoneNumbers.PROTOCOL -> providers.smsProblem();
+            case PlatformArn.PROTOCOL ->
+                providers.pushProblem(PlatformArn.device(arns, call, subscriber.endpoint(), "Endpoint")
+                        .platform());
+            default -> Optional.empty();
+        };
     }
 
     private String check(ApiCall call, String protocol, String endpoint) {

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic.settings;
 
+import java.util.Optional;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiFailure;
@@ -21,6 +22,11 @@ public final class TopicErrors {
         if (!condition) {
             throw invalid(what);
         }
+    }
+
+    /** Refuses a parameter if there is a problem. */
+    public static void requireNone(Optional<String> problem, String parameter) {
+        require(problem.isEmpty(), parameter + " Reason: " + problem.orElse(""));
     }
 
     /** Runs the check of an attribute that came in a map, and words its error accordingly. */
