@@ -156,10 +156,23 @@ public sealed interface TopicCommand extends Command {
         }
     }
 
-    /** Appends all of the messages, or none. */
-    record Publish(ResourceId topic, List<Publication> messages) implements TopicCommand {
+    /**
+     * Appends all of the messages, or none.
+     *
+     * @param ignoresLimits true for the events of buckets, which have no sender that could wait
+     */
+    record Publish(ResourceId topic, List<Publication> messages, boolean ignoresLimits) implements TopicCommand {
         public Publish {
             messages = List.copyOf(messages);
+        }
+
+        public Publish(ResourceId topic, List<Publication> messages) {
+            this(topic, messages, false);
+        }
+
+        @Override
+        public int formatMin() {
+            return ignoresLimits ? Format.UNLIMITED_PUBLISHES : TopicCommand.super.formatMin();
         }
 
         @Override

@@ -164,6 +164,9 @@ public final class Format {
     /** An expired shard stays until the pipes of its stream have passed it, and so have counted what they missed. */
     public static final int SHARDS_WAIT_FOR_PIPES = SIXTEENTH;
 
+    /** A publish can pass the limits of its topic and its account, as a dead letter does at a queue. */
+    public static final int UNLIMITED_PUBLISHES = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

@@ -23,6 +23,7 @@ public final class ApiCall {
     private final Reservation memory;
     private volatile Map<String, String> conditionKeys = Map.of();
     private volatile boolean cancelled;
+    private volatile boolean ignoresLimits;
     private volatile int requestChecksum;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable TabletId tablet;
@@ -160,6 +161,15 @@ public final class ApiCall {
     /** True over gRPC, which accepts names where AWS's protocols require ARNs. */
     public boolean isGrpc() {
         return grpc;
+    }
+
+    /** True if the caller will not repeat a refused call, so that its messages pass size limits and quotas. */
+    public boolean ignoresLimits() {
+        return ignoresLimits;
+    }
+
+    void ignoreLimits() {
+        ignoresLimits = true;
     }
 
     /** This call as a request for another permission. */

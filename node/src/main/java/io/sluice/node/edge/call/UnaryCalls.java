@@ -83,6 +83,13 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
                 new ApiCall(deadlineNanos.applyAsLong(request), caller, action, Optional.empty(), true, memory));
     }
 
+    /** Runs a call that {@link ApiCall#ignoresLimits}, and that nobody cancels. The memory stays the caller's. */
+    public CompletableFuture<R> runIgnoringLimits(Q request, Caller caller, Reservation memory) {
+        ApiCall call = new ApiCall(deadlineNanos.applyAsLong(request), caller, action, Optional.empty(), true, memory);
+        call.ignoreLimits();
+        return begin(request, call).reply();
+    }
+
     private Begun<R> begin(Q request, ApiCall begun) {
         if (administrative && !audit.isOpen()) {
             return new Begun<>(begun, ApiFailure.future(AuditLog.STALLED));

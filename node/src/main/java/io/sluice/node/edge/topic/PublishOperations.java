@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.node.model.Format;
 import io.sluice.api.v1.PublishBatchRequest;
 import io.sluice.api.v1.PublishBatchRequestEntry;
 import io.sluice.api.v1.PublishBatchResponse;
@@ -130,7 +131,8 @@ final class PublishOperations {
         if (bytes.getMax() > ENCODED_BYTES_MAX || bytes.getSum() > BATCH_ENCODED_BYTES_MAX) {
             throw tooLong.get();
         }
-        return routing.execute(call, topic, id.only(), new TopicCommand.Publish(topic.id(), messages))
+        boolean ignoresLimits = call.ignoresLimits() && routing.format(topic.tablet()) >= Format.UNLIMITED_PUBLISHES;
+        return routing.execute(call, topic, id.only(), new TopicCommand.Publish(topic.id(), messages, ignoresLimits))
                 .thenApply(reply -> {
                     if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.MESSAGE_TOO_LONG) {
                         throw tooLong.get();

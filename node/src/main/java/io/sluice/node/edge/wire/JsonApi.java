@@ -1,5 +1,8 @@
 package io.sluice.node.edge.wire;
 
+import io.sluice.node.edge.bucket.EventRetries;
+import io.sluice.node.cluster.routing.Futures;
+import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -76,6 +79,11 @@ public final class JsonApi implements HttpService {
 
     private record Method(MethodDescriptor<?, ?> descriptor, UnaryCalls<Message, Message> calls) {}
 
+    /** What a request does once its body and its caller are known. Completes with the response's JSON. */
+    private interface Work {
+        CompletableFuture<String> run(HttpData body, Caller caller, Reservation memory);
+    }
+
     @SuppressWarnings("unchecked") // generated methods have messages on both sides
     public JsonApi(List<ServerServiceDefinition> services, Authenticator callers, WireEndpoint.Parts parts) {
         this.callers = callers;
@@ -101,10 +109,18 @@ public final class JsonApi implements HttpService {
     @Override
     public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
         Method method = Objects.requireNonNull(byPath.get(request.path()));
-        return serve(context, request, method, body -> List.of(parse(method, body)));
+        return serve(
+                context,
+                request,
+                method,
+                (body, caller, memory) ->
+                        await(context, method.calls.beginAsGrpc(parse(method, body), caller, memory)));
     }
 
-    /** Answers with status 200 only when all events are stored, so that the store repeats its call otherwise. */
+    /**
+     * Answers with status 200 only when all events are stored. The store may never post them again, so they pass size
+     * limits and quotas, and the work goes on if the store hangs up.
+     */
     public HttpResponse serveBucketEvents(
             ServiceRequestContext context, HttpRequest request, BucketRoute route, String region) {
         if (request.method() != HttpMethod.POST) {
@@ -112,35 +128,33 @@ public final class JsonApi implements HttpService {
             return HttpResponse.of(request.method() == HttpMethod.HEAD ? HttpStatus.OK : HttpStatus.METHOD_NOT_ALLOWED);
         }
         Method method = Objects.requireNonNull(byPath.get("/" + route.method().getFullMethodName()));
-        return serve(context, request, method, body -> route.requests(body.array(), region, Instant.now()));
+        EventRetries retries = new EventRetries(
+                System::nanoTime,
+                CompletableFuture.delayedExecutor(EventRetries.PAUSE_MILLIS, TimeUnit.MILLISECONDS, context.eventLoop()));
+        return serve(context, request, method, (body, caller, memory) -> {
+            context.clearRequestTimeout();
+            return Futures.inOrder(
+                            route.requests(body.array(), region, Instant.now()),
+                            event -> retries.store(() -> method.calls.runIgnoringLimits(event, caller, memory)))
+                    .thenApply(stored -> "{}");
+        });
     }
 
-    /** Makes the calls in their order, and answers with the last reply. */
-    private HttpResponse serve(
-            ServiceRequestContext context,
-            HttpRequest request,
-            Method method,
-            Function<HttpData, List<Message>> requests) {
+    private HttpResponse serve(ServiceRequestContext context, HttpRequest request, Method method, Work work) {
         ApiMetrics.Measure measure = parts.metrics().begin(method.descriptor);
         Reservation memory = parts.memory().open("");
-        var unused = context.log().whenComplete().thenRun(memory::close);
         CompletableFuture<Caller> caller = authenticate(context, request.headers());
-        return HttpResponse.of(BodyReader.of(
+        CompletableFuture<String> done = BodyReader.of(
                         context,
                         request,
                         BODY_BYTES_MAX,
                         memory,
                         caller.thenAccept(known -> memory.assignTo(known.account())))
-                .thenCompose(body -> caller.thenCompose(known -> {
-                    CompletableFuture<String> last = CompletableFuture.completedFuture("{}");
-                    for (Message next : requests.apply(body)) {
-                        last = last.thenCompose(
-                                earlier -> await(context, method.calls.beginAsGrpc(next, known, memory)));
-                    }
-                    return last;
-                }))
-                .handle((json, thrown) ->
-                        thrown == null ? respond(measure, Status.Code.OK, json) : refuse(measure, thrown)));
+                .thenCompose(body -> caller.thenCompose(known -> work.run(body, known, memory)));
+        var unused = CompletableFuture.allOf(done, context.log().whenComplete())
+                .whenComplete((both, thrown) -> memory.close());
+        return HttpResponse.of(done.handle(
+                (json, thrown) -> thrown == null ? respond(measure, Status.Code.OK, json) : refuse(measure, thrown)));
     }
 
     private CompletableFuture<Caller> authenticate(ServiceRequestContext context, RequestHeaders headers) {

@@ -89,7 +89,7 @@ public final class QuotaGuard implements LocalTablets {
             return Optional.of(send.queue());
         } else if (command instanceof ScheduleCommand.Schedule schedule) {
             return Optional.of(schedule.queue());
-        } else if (command instanceof TopicCommand.Publish publish) {
+        } else if (command instanceof TopicCommand.Publish publish && !publish.ignoresLimits()) {
             return Optional.of(publish.topic());
         } else if (command instanceof TopicCommand.SendDirect direct) {
             return Optional.of(direct.topic());

@@ -1,5 +1,6 @@
 package io.sluice.node.machine.topic;
 
+import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicReply;
@@ -21,7 +22,8 @@ final class PublishRules {
         this.context = context;
     }
 
-    Reply publish(List<Publication> messages) {
+    Reply publish(TopicCommand.Publish command) {
+        List<Publication> messages = command.messages();
         TopicSettings settings = topic.settings();
         if (messages.stream().mapToLong(Publication::sizeBytes).sum() > settings.sizeBytesMax()) {
             return new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG);
@@ -30,7 +32,7 @@ final class PublishRules {
                 && messages.stream().anyMatch(Publication::byContent)) {
             return new Reply.Rejected(RejectionCode.DEDUPLICATION_REQUIRED);
         }
-        if (topic.journal().bytes() >= Limits.TOPIC_BACKLOG_BYTES_MAX) {
+        if (!command.ignoresLimits() && topic.journal().bytes() >= Limits.TOPIC_BACKLOG_BYTES_MAX) {
             return new Reply.Rejected(RejectionCode.BACKLOG_FULL);
         }
         Deduplication deduplication = new Deduplication(topic, context);

@@ -198,7 +198,7 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
     @Override
     public Reply publish(TopicCommand.Publish command, ApplyContext context) {
         return StoredTopic.with(
-                context.tx(), command.topic(), topic -> new PublishRules(topic, context).publish(command.messages()));
+                context.tx(), command.topic(), topic -> new PublishRules(topic, context).publish(command));
     }
 
     @Override

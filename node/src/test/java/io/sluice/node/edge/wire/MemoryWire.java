@@ -1,5 +1,6 @@
 package io.sluice.node.edge.wire;
 
+import io.sluice.node.edge.bucket.BucketRoute;
 import com.linecorp.armeria.server.HttpService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -39,9 +40,10 @@ public final class MemoryWire implements AutoCloseable {
     private static final String SECRET = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff";
 
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final Router cluster = TestRouters.empty();
+    final Router cluster = TestRouters.empty();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final WireEndpoint endpoint;
+    private final JsonApi json;
 
     /** In development mode. */
     public MemoryWire() {
@@ -68,8 +70,7 @@ public final class MemoryWire implements AutoCloseable {
         List<WireEndpoint.Served> services = new ArrayList<>();
         services.add(new WireEndpoint.Served(Models.sqs(), queues.bindService()));
         services.addAll(more);
-        this.endpoint = new WireEndpoint(
-                new WireEndpoint.Parts(
+        WireEndpoint.Parts parts = new WireEndpoint.Parts(
                         services,
                         new ApiMetrics(meters),
                         new Random(2),
@@ -78,8 +79,9 @@ public final class MemoryWire implements AutoCloseable {
                         ANYBODY,
                         proxies,
                         BODY_BYTES_MAX,
-                        MemoryBudget.ofHeap()),
-                "us-east-1");
+                        MemoryBudget.ofHeap());
+        this.endpoint = new WireEndpoint(parts, "us-east-1");
+        this.json = new JsonApi(List.of(queues.bindService()), Authenticator.always(ANYBODY), parts);
     }
 
     /** How many polls wait. */
@@ -90,6 +92,11 @@ public final class MemoryWire implements AutoCloseable {
     /** The service itself. */
     public HttpService endpoint() {
         return endpoint;
+    }
+
+    HttpService bucketEvents() {
+        return (context, request) -> json.serveBucketEvents(
+                context, request, BucketRoute.of(context.path(), context.query()).orElseThrow(), "us-east-1");
     }
 
     @Override

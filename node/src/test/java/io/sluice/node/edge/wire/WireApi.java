@@ -1,5 +1,6 @@
 package io.sluice.node.edge.wire;
 
+import io.sluice.node.edge.queue.FakeRouter;
 import com.linecorp.armeria.server.Server;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.edge.wire.sign.Verifier;
@@ -49,9 +50,14 @@ final class WireApi implements AutoCloseable {
         this.server = Server.builder()
                 .http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .maxRequestLength(0) // as the HTTP port has it
+                .serviceUnder("/bucket-events", wire.bucketEvents())
                 .serviceUnder("/", wire.endpoint())
                 .build();
         server.start().join();
+    }
+
+    FakeRouter cluster() {
+        return (FakeRouter) wire.cluster;
     }
 
     int port() {

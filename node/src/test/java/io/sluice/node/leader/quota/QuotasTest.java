@@ -3,6 +3,7 @@ package io.sluice.node.leader.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.node.command.TopicCommand;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.cluster.routing.CatalogCache;
@@ -78,6 +79,10 @@ final class QuotasTest implements ClusterReader {
         assertThat(call(small, new QueueCommand.Send(small.resource(), messages(1), false, true)))
                 .as("a dead letter")
                 .isInstanceOf(QueueReply.Sent.class);
+        assertThat(call(small, new TopicCommand.Publish(small.resource(), List.of(), true)))
+                .as("an event of a bucket reaches the rules, which find no topic")
+                .extracting(QuotasTest::code)
+                .isEqualTo(RejectionCode.RESOURCE_MISSING);
         assertThat(refusals.bytes().count()).isOne();
 
         call(small, new QueueCommand.Purge(small.resource(), true));

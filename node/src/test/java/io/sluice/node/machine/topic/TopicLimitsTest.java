@@ -2,6 +2,7 @@ package io.sluice.node.machine.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.model.Format;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.RejectionCode;
@@ -80,6 +81,20 @@ final class TopicLimitsTest {
         assertThat(publish(1)).isEqualTo(new Reply.Rejected(RejectionCode.BACKLOG_FULL));
         apply(new TopicCommand.Advance(TOPIC, 2));
         assertThat(publish(1)).isEqualTo(new TopicReply.Published(List.of(2L)));
+    }
+
+    @Test
+    void anEventOfABucketPassesTheLimitOfTheBacklog() {
+        subscribe("q", "");
+        JournalRow full = new JournalRow(1, 1, Limits.TOPIC_BACKLOG_BYTES_MAX, Long.MAX_VALUE);
+        store.write(tx -> {
+            tx.put(JournalTables.JOURNALS, new Keys.InResource(TOPIC, 0), full);
+            return true;
+        });
+        Command event = new TopicCommand.Publish(TOPIC, List.of(new Publication(Bytes.EMPTY, 1, "", "", false)), true);
+
+        assertThat(apply(event)).isEqualTo(new TopicReply.Published(List.of(1L)));
+        assertThat(event.formatMin()).isEqualTo(Format.UNLIMITED_PUBLISHES);
     }
 
     @ParameterizedTest
