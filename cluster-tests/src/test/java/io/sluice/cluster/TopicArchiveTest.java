@@ -79,6 +79,12 @@ final class TopicArchiveTest {
                         .collect(Collectors.groupingBy(
                                 TopicMessage::groupId, Collectors.mapping(TopicMessage::body, Collectors.toList()))));
         assertThatThrownBy(() -> topics.deleteTopic(topic)).hasMessageContaining("ArchivePolicy");
+        Awaitility.await("the end of the replay")
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> topics.subscriptions(topic).stream()
+                        .map(one -> topics.subscriptionAttributes(one.arn()))
+                        .allMatch(shown ->
+                                shown.getOrDefault("ReplayStatus", "Completed").equals("Completed")));
         topics.setAttribute(topic, "ArchivePolicy", "{}");
         topics.deleteTopic(topic);
     }

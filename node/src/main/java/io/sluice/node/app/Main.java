@@ -1,11 +1,11 @@
 package io.sluice.node.app;
 
-import io.sluice.node.edge.AccessMode;
 import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.recovery.LastCopy;
+import io.sluice.node.edge.AccessMode;
 import io.sluice.node.storage.file.StoreFailure;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

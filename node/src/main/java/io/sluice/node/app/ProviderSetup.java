@@ -1,10 +1,10 @@
 package io.sluice.node.app;
 
-import io.sluice.node.edge.AccessMode;
 import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.app.tls.TrustedAuthorities;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.file.SavedText;
 import io.sluice.node.edge.resource.Urls;
 import io.sluice.node.worker.outbound.AddressGuard;
@@ -22,7 +22,8 @@ final class ProviderSetup {
 
     private ProviderSetup() {}
 
-    static ProviderClients open(ProviderSettings settings, AccessMode access, Members members, PeriodicTasks tasks) throws StartException {
+    static ProviderClients open(ProviderSettings settings, AccessMode access, Members members, PeriodicTasks tasks)
+            throws StartException {
         AddressGuard guard = new AddressGuard(settings.allowedNetworks());
         Runnable follow =
                 () -> guard.protect(members.all().stream().map(members::address).toList());

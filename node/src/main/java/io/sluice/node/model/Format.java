@@ -167,6 +167,9 @@ public final class Format {
     /** A publish can pass the limits of its topic and its account, as a dead letter does at a queue. */
     public static final int UNLIMITED_PUBLISHES = SIXTEENTH;
 
+    /** A topic's archive keeps what a running replay has not delivered yet. */
+    public static final int WHOLE_REPLAYS = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

@@ -2,12 +2,10 @@ package io.sluice.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
@@ -24,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeSettingsTest {
     private final NodeConfig defaults = NodeConfig.defaults();

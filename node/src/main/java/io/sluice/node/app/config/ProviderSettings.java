@@ -37,6 +37,7 @@ public record ProviderSettings(
         ALWAYS,
         NEVER
     }
+
     public ProviderSettings {
         allowedNetworks = List.copyOf(allowedNetworks);
         allowedNetworks.forEach(range ->

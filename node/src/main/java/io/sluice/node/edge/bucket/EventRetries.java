@@ -1,14 +1,14 @@
 package io.sluice.node.edge.bucket;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.sluice.node.edge.call.Failures;
-import java.util.function.LongSupplier;
-import java.util.Set;
-import io.sluice.node.edge.call.StatusMapping;
-import java.util.function.Supplier;
 import io.grpc.Status;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.call.StatusMapping;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Repeats the call that stores an event while the cluster is busy or has no leader, because an object store may not.

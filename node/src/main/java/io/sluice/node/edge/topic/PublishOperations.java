@@ -1,6 +1,5 @@
 package io.sluice.node.edge.topic;
 
-import io.sluice.node.model.Format;
 import io.sluice.api.v1.PublishBatchRequest;
 import io.sluice.api.v1.PublishBatchRequestEntry;
 import io.sluice.api.v1.PublishBatchResponse;
@@ -22,6 +21,7 @@ import io.sluice.node.edge.topic.publish.Publications;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.topic.Publication;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,5 @@
 package io.sluice.node.edge.wire;
 
-import io.sluice.node.edge.bucket.EventRetries;
-import io.sluice.node.cluster.routing.Futures;
-import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -28,8 +25,10 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.bucket.BucketRoute;
+import io.sluice.node.edge.bucket.EventRetries;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
@@ -51,7 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Serves the unary methods of the gRPC API as JSON, for the console and for curl: a POST to the method's gRPC path,
@@ -130,7 +129,8 @@ public final class JsonApi implements HttpService {
         Method method = Objects.requireNonNull(byPath.get("/" + route.method().getFullMethodName()));
         EventRetries retries = new EventRetries(
                 System::nanoTime,
-                CompletableFuture.delayedExecutor(EventRetries.PAUSE_MILLIS, TimeUnit.MILLISECONDS, context.eventLoop()));
+                CompletableFuture.delayedExecutor(
+                        EventRetries.PAUSE_MILLIS, TimeUnit.MILLISECONDS, context.eventLoop()));
         return serve(context, request, method, (body, caller, memory) -> {
             context.clearRequestTimeout();
             return Futures.inOrder(

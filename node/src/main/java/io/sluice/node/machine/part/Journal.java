@@ -123,6 +123,11 @@ public final class Journal {
         return withRecords(rows);
     }
 
+    /** When the first batch from a number on was appended; {@link Long#MAX_VALUE} if there is none. */
+    public long millisFrom(long number) {
+        return rows(number, 1).stream().mapToLong(JournalBatch::millis).min().orElse(Long.MAX_VALUE);
+    }
+
     private List<JournalBatch> withRecords(List<JournalBatch> rows) {
         return rows.stream()
                 .map(batch -> batch.lacksRecords()

@@ -1,8 +1,8 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;

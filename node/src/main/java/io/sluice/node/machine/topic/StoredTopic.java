@@ -4,6 +4,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.Replay;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -105,6 +107,10 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
 
     /** When a sweep will next find something to delete. */
     long dueMillis(View view) {
+        return dueMillis(view, trimMillis -> trimMillis);
+    }
+
+    private long dueMillis(View view, LongUnaryOperator postponeTrim) {
         StoredTopic now = find(view, id).orElseThrow();
         Journal archive = archive(view);
         long forget = view.get(TopicTables.DEDUPLICATION_LOG, key(now.state.deduplicationFloor()))
@@ -115,11 +121,28 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
                 : archive.oldestMillis() + now.settings().archiveMillis() + TRIM_DELAY_MILLIS;
         return Stream.concat(nextExpiry(view).stream(), nextCleanup(view).stream())
                 .map(Keys.Due::dueMillis)
-                .reduce(Math.min(forget, trim), Math::min);
+                .reduce(Math.min(forget, postponeTrim.applyAsLong(trim)), Math::min);
     }
 
     void scheduleSweep(ApplyContext context) {
-        context.due(id, dueMillis(context.tx()));
+        long nowMillis = context.nowMillis();
+        LongUnaryOperator postponeTrim = trimMillis ->
+                trimMillis <= nowMillis && archive(context.tx()).oldestMillis() >= replayedFromMillis(context)
+                        ? nowMillis + TRIM_DELAY_MILLIS
+                        : trimMillis;
+        context.due(id, dueMillis(context.tx(), postponeTrim));
+    }
+
+    /** The time of the oldest archived message that is kept for a replay; {@link Long#MAX_VALUE} without one. */
+    long replayedFromMillis(ApplyContext context) {
+        if (context.moment().format() < Format.WHOLE_REPLAYS) {
+            return Long.MAX_VALUE;
+        }
+        return replays(context.tx()).stream()
+                .map(Replay::next)
+                .min(Long::compare)
+                .map(archive(context.tx())::millisFrom)
+                .orElse(Long.MAX_VALUE);
     }
 
     Keys.InResource key(long number) {

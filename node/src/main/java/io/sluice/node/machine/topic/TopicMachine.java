@@ -72,6 +72,9 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
             if (before.deduplicatesByGroup() && !after.deduplicatesByGroup()) {
                 return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, command.name());
             }
+            if (after.archiveMillis() == 0 && topic.replayedFromMillis(context) != Long.MAX_VALUE) {
+                return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
+            }
             topic.save(context.tx(), new TopicRow(after, topic.row().tags()));
             topic.update(context.tx(), state -> state.revised(0, 0, 0));
             if ((before.archiveMillis() == 0) != (after.archiveMillis() == 0)) {
@@ -240,8 +243,9 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
             new Deduplication(topic, context).forgetExpired();
             new SubscriptionRules(topic, context).expireUnconfirmed();
             new OutboundRules(topic, context).cleanUp();
-            topic.archive(context.tx())
-                    .expire(context.tx(), context.nowMillis() - topic.settings().archiveMillis(), context.cleanup());
+            long horizonMillis =
+                    Math.min(context.nowMillis() - topic.settings().archiveMillis(), topic.replayedFromMillis(context));
+            topic.archive(context.tx()).expire(context.tx(), horizonMillis, context.cleanup());
             topic.scheduleSweep(context);
             if (topic.state().deleted()) {
                 drop(resource, context);

@@ -1,9 +1,9 @@
 package io.sluice.node.worker.outbound;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Throwables;
 import io.sluice.node.edge.resource.JsonObjects;
 import java.util.stream.Stream;
-import com.google.common.base.Throwables;
 import org.slf4j.LoggerFactory;
 
 /**

@@ -92,7 +92,8 @@ public final class ProviderClients implements Providers, AutoCloseable {
     }
 
     private static CompletableFuture<Answer> unsent(Optional<String> problem, String message) {
-        return CompletableFuture.completedFuture(problem.map(Answer::refused).orElseGet(() -> Answer.captured(message)));
+        return CompletableFuture.completedFuture(
+                problem.map(Answer::refused).orElseGet(() -> Answer.captured(message)));
     }
 
     @Override
@@ -137,7 +138,8 @@ public final class ProviderClients implements Providers, AutoCloseable {
         }
         return config.sms()
                 .map(gateway -> toGateway(gateway, sms))
-                .orElseGet(() -> unsent(smsProblem(), "To: " + sms.to() + "\nFrom: " + sms.from() + "\n\n" + sms.text()));
+                .orElseGet(
+                        () -> unsent(smsProblem(), "To: " + sms.to() + "\nFrom: " + sms.from() + "\n\n" + sms.text()));
     }
 
     @Override

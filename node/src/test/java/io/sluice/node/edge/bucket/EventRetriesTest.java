@@ -1,11 +1,12 @@
 package io.sluice.node.edge.bucket;
 
-import io.sluice.node.edge.call.ApiFailure;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.sluice.node.edge.call.ErrorShape;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class EventRetriesTest {
     private long nanos;

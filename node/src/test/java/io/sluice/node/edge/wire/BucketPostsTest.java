@@ -3,18 +3,18 @@ package io.sluice.node.edge.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
+import io.sluice.node.command.QueueCommand;
 import io.sluice.node.edge.queue.FakeRouter;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.io.IOException;
 import java.net.InetAddress;
-import io.sluice.node.raft.api.ProposeFailure;
-import io.sluice.node.command.QueueCommand;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
 import java.net.Socket;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** An object store posts each event once, and waits only so long for the response. */
 final class BucketPostsTest {

@@ -1,11 +1,11 @@
 package io.sluice.node.edge.wire;
 
-import io.sluice.node.edge.bucket.BucketRoute;
 import com.linecorp.armeria.server.HttpService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.bucket.BucketRoute;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
@@ -71,15 +71,15 @@ public final class MemoryWire implements AutoCloseable {
         services.add(new WireEndpoint.Served(Models.sqs(), queues.bindService()));
         services.addAll(more);
         WireEndpoint.Parts parts = new WireEndpoint.Parts(
-                        services,
-                        new ApiMetrics(meters),
-                        new Random(2),
-                        "http",
-                        verifier,
-                        ANYBODY,
-                        proxies,
-                        BODY_BYTES_MAX,
-                        MemoryBudget.ofHeap());
+                services,
+                new ApiMetrics(meters),
+                new Random(2),
+                "http",
+                verifier,
+                ANYBODY,
+                proxies,
+                BODY_BYTES_MAX,
+                MemoryBudget.ofHeap());
         this.endpoint = new WireEndpoint(parts, "us-east-1");
         this.json = new JsonApi(List.of(queues.bindService()), Authenticator.always(ANYBODY), parts);
     }
@@ -96,7 +96,10 @@ public final class MemoryWire implements AutoCloseable {
 
     HttpService bucketEvents() {
         return (context, request) -> json.serveBucketEvents(
-                context, request, BucketRoute.of(context.path(), context.query()).orElseThrow(), "us-east-1");
+                context,
+                request,
+                BucketRoute.of(context.path(), context.query()).orElseThrow(),
+                "us-east-1");
     }
 
     @Override

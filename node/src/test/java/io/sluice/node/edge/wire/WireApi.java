@@ -1,8 +1,8 @@
 package io.sluice.node.edge.wire;
 
-import io.sluice.node.edge.queue.FakeRouter;
 import com.linecorp.armeria.server.Server;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.edge.queue.FakeRouter;
 import io.sluice.node.edge.wire.sign.Verifier;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,6 @@ package io.sluice.node.leader.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.command.TopicCommand;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.cluster.routing.CatalogCache;
@@ -17,6 +16,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.OneTablet;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.NodeId;

@@ -2,7 +2,6 @@ package io.sluice.node.machine.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.model.Format;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.RejectionCode;
@@ -14,6 +13,7 @@ import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;

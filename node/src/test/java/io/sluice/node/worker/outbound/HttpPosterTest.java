@@ -218,7 +218,8 @@ final class HttpPosterTest {
                 "",
                 List.of(),
                 false,
-                new ProviderConfig.PushUrls("", "", "", ""), false);
+                new ProviderConfig.PushUrls("", "", "", ""),
+                false);
     }
 
     private HttpPoster poster(Duration timeout) {

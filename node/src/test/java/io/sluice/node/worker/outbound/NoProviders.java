@@ -15,7 +15,8 @@ public final class NoProviders {
             "",
             List.of(),
             false,
-            new ProviderConfig.PushUrls("", "", "", ""), false);
+            new ProviderConfig.PushUrls("", "", "", ""),
+            false);
 
     private NoProviders() {}
 }

@@ -2,7 +2,6 @@ package io.sluice.node.worker.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpServer;
 import io.sluice.node.edge.resource.Urls;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +100,12 @@ final class ProviderAnswersTest {
         try (ProviderClients clients = new ProviderClients(NoProviders.CONFIG, new AddressGuard(List.of()))) {
             Stream<CompletableFuture<Answer>> pushed = Stream.of("GCM", "APNS", "APNS_SANDBOX", "ADM")
                     .map(platform -> clients.send(new Push(
-                            platform, Map.of(), "ab", JsonNodeFactory.instance.objectNode(), Map.of(), Optional.empty())));
+                            platform,
+                            Map.of(),
+                            "ab",
+                            JsonNodeFactory.instance.objectNode(),
+                            Map.of(),
+                            Optional.empty())));
             Stream<CompletableFuture<Answer>> others = Stream.of(
                     clients.send(new Sms("id", "+15555550100", "Shop", "text")),
                     clients.send(new Mailer.Mail("a@example.test", "Shop", "Hello", "text", "id", "")));
@@ -173,7 +178,8 @@ final class ProviderAnswersTest {
                         "Shop",
                         List.of("+15555550199"),
                         false,
-                        new ProviderConfig.PushUrls(url, url + "/token", "", ""), false),
+                        new ProviderConfig.PushUrls(url, url + "/token", "", ""),
+                        false),
                 new AddressGuard(List.of("127.0.0.1/32")));
         stops.add(clients::close);
         return clients;

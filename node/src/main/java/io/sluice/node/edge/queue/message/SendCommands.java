@@ -42,7 +42,10 @@ record SendCommands(QueueRouting routing, ApiCall call, LocatedResource queue, C
             return CompletableFuture.completedFuture(List.of());
         }
         var command = new QueueCommand.Send(
-                queue.id(), messages, stopsGroups && routing.format(queue.tablet()) >= Format.STOPPED_GROUPS, call.ignoresLimits() && routing.format(queue.tablet()) >= Format.QUOTAS);
+                queue.id(),
+                messages,
+                stopsGroups && routing.format(queue.tablet()) >= Format.STOPPED_GROUPS,
+                call.ignoresLimits() && routing.format(queue.tablet()) >= Format.QUOTAS);
         return routing.execute(call, queue, id.only(), command)
                 .thenApply(reply -> QueueRouting.expect(QueueReply.Sent.class, reply, queue.name())
                         .messages());

@@ -1,11 +1,11 @@
 package io.sluice.node.edge.topic.settings;
 
-import java.util.Optional;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.model.Limits;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Errors of topics in the words of SNS. */
@@ -87,6 +87,9 @@ public final class TopicErrors {
                         "Request is throttled: too many messages of the topic wait for delivery"
                                 + (rejected.detail().isEmpty() ? "." : ", because " + rejected.detail() + "."));
             case ARCHIVE_MISSING -> invalid("ReplayPolicy: the topic has no ArchivePolicy");
+            case RESOURCE_BUSY ->
+                invalid(
+                        "ArchivePolicy Reason: a replay still reads the archive; wait for it, or clear its ReplayPolicy");
             case TOO_MANY_REPLAYS ->
                 new ApiFailure(
                         ErrorShape.REPLAY_LIMIT_EXCEEDED,

@@ -2,19 +2,19 @@ package io.sluice.node.edge.topic.settings;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.worker.outbound.AddressGuard;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.access.Caller;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
+import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.worker.outbound.AddressGuard;
+import io.sluice.node.worker.outbound.NoProviders;
+import io.sluice.node.worker.outbound.ProviderClients;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.sluice.node.worker.outbound.ProviderClients;
-import io.sluice.node.model.ResourceKind;
-import io.sluice.api.v1.SubscribeRequest;
-import io.sluice.node.worker.outbound.NoProviders;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SubscriptionEndpointsTest {
     @ParameterizedTest
