@@ -45,7 +45,8 @@ func (c *Client) Consume(ctx context.Context, join *apiv1.GroupJoin, handle func
 
 // ConsumeContext joins a consumer group, and hands the batches of its shards to a function, one at a time. A batch is
 // checkpointed when the function returns nil. Its error ends ConsumeContext, and the batch comes again. The function's
-// context ends with [ErrLeaseLost]; if the function then returns that context's error, the member goes on.
+// context ends with [ErrLeaseLost]. The batch then comes again, and the member goes on if the function returns nil or
+// that context's error.
 //
 // When ctx ends, the current batch is checkpointed and ConsumeContext returns nil. It waits for a cluster that is
 // down, and returns the errors that no retry can mend.

@@ -187,6 +187,9 @@ func (s *session) process(ctx context.Context, records *apiv1.ShardRecords) {
 			}
 			return
 		}
+		if own.Err() != nil {
+			return // the function may have left the batch unfinished
+		}
 		for _, number := range slices.Sorted(maps.Keys(batch.failures)) {
 			s.checkpoint(&apiv1.ShardCheckpoint{Lease: done.Lease, SequenceNumber: number, Failure: batch.failures[number]})
 		}

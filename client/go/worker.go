@@ -49,9 +49,10 @@ func (c *Client) Work(ctx context.Context, queue string, options WorkOptions, ha
 // WorkContext hands the messages of a queue to a function, and keeps them leased while it runs. A message is deleted if
 // the function returns nil. After an error or a panic it comes again, and the cause shows in its trace and dead letter.
 // The function's context has the sender's trace, and ends with [ErrHandlerTimeout], [ErrLeaseLost] or [ErrStopped].
+// The message then comes again, even if the function returns nil.
 //
-// When ctx ends, running functions finish, the other messages are given back, and WorkContext returns nil. It waits
-// for a cluster that is down, and returns the errors that no retry can mend.
+// When ctx ends, running functions get the Drain time to finish, the other messages are given back, and WorkContext
+// returns nil. It waits for a cluster that is down, and returns the errors that no retry can mend.
 func (c *Client) WorkContext(
 	ctx context.Context, queue string, options WorkOptions, handle func(context.Context, *apiv1.Message) error,
 ) error {
@@ -99,8 +100,8 @@ func runHandler(
 	}()
 	err := handle(ctx, message)
 	switch {
-	case errors.Is(context.Cause(ctx), ErrHandlerTimeout):
-		reason = ErrHandlerTimeout.Error()
+	case ctx.Err() != nil: // even without an error, its work may be unfinished
+		reason = context.Cause(ctx).Error()
 	case err != nil:
 		reason = cmp.Or(err.Error(), "failed")
 	default:

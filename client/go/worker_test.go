@@ -88,6 +88,33 @@ func TestAHandlerHasItsSendersTraceAndLearnsOfAStop(t *testing.T) {
 	equal(t, seen, parent, any(ErrStopped))
 }
 
+func TestAHandlerThatReturnsAfterItWasCancelledHasNotSucceeded(t *testing.T) {
+	for _, cause := range []error{ErrStopped, ErrLeaseLost, ErrHandlerTimeout} {
+		ctx, cancel := context.WithCancelCause(t.Context())
+		giveUp := func(context.Context, *apiv1.Message) error {
+			cancel(cause)
+			return nil
+		}
+		runHandler(ctx, 0, giveUp, &apiv1.Message{}, func(reason string) { equal(t, []string{reason}, cause.Error()) })
+	}
+}
+
+func TestABatchWhoseShardWasLostIsNotCheckpointed(t *testing.T) {
+	lease := &apiv1.Lease{ShardId: "s", FencingNumber: 1}
+	lost := &apiv1.ConsumeStreamResponse{Step: &apiv1.ConsumeStreamResponse_Lost{Lost: lease}}
+	s := newSession(&apiv1.GroupJoin{}, nil, &patience{})
+	s.stream = &stream[request]{requests: newMailbox[*request]()}
+	s.handle = func(context.Context, *Batch) error {
+		s.deliver(t.Context(), arrival{response: lost})
+		return nil
+	}
+
+	s.process(t.Context(), &apiv1.ShardRecords{Lease: lease, Records: []*apiv1.ShardRecord{{SequenceNumber: "7"}}})
+
+	equal(t, s.stream.requests.takeAll())
+	must(t, s.handlerErr)
+}
+
 // rules drives those of a worker with a clock of its own.
 type rules struct {
 	*handling

@@ -21,7 +21,7 @@ class Delivery:
     def __init__(self, message: Message, now: float, lease_seconds: int) -> None:
         self.message = message
         self.cancelled = threading.Event()
-        """Set when the handler should give up, which it does by raising."""
+        """Set when the handler should give up. The message then comes again, even if the handler returns."""
         self.cancel_reason = ""
         """`timeout`, `lease lost` or `stop`."""
         fifo = "SequenceNumber" in message.attributes

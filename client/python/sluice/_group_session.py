@@ -32,7 +32,8 @@ class GroupSession:
         patience: Patience,
         on_checkpoint: Callable[[ShardCheckpoint], object],
     ) -> None:
-        self.heard = self.lease_lost = False
+        self.heard = self._ended = False
+        self._lost: Lease | None = None
         self._patience, self._on_checkpoint = patience, on_checkpoint
         self._timeout = join.timeout_seconds or _TIMEOUT_SECONDS_DEFAULT
         self._responses: queue.SimpleQueue[Response | SluiceError] = queue.SimpleQueue()
@@ -49,6 +50,11 @@ class GroupSession:
             failover, Request(join=join), Request(heartbeat=GroupHeartbeat())
         )
         self._stream.open(lambda channel: ConsumerGroupServiceStub(channel).ConsumeStream, self._deliver)
+
+    @property
+    def lease_lost(self) -> bool:
+        current = self._current
+        return self._ended or (current is not None and current.lease == self._lost)
 
     def batches(self, is_stopped: Callable[[], bool]) -> Iterator[ShardRecords]:
         while not is_stopped():
@@ -73,10 +79,10 @@ class GroupSession:
         """On the stream's thread. While the buffer is full, the node holds back the rest."""
         current = self._current
         if isinstance(response, SluiceError):
-            self.lease_lost = True
+            self._ended = True
             return self._responses.put(response)
         if current and response.lost == current.lease:
-            self.lease_lost = True
+            self._lost = response.lost
         self.heard, self._quiet_ticks = True, 0
         self._received_bytes += response.records.ByteSize()
         if not response.HasField("heartbeat"):
@@ -129,9 +135,11 @@ class GroupSession:
         done = ShardCheckpoint(lease=batch.lease, end_of_shard=batch.end_of_shard)
         if batch.records:
             done.sequence_number = batch.records[-1].sequence_number
-            self.lease_lost, self._current, self._failures = False, batch, {}
+            self._current, self._failures = batch, {}
             yield batch
-            self._current = None
+            lost, self._current = self.lease_lost, None
+            if lost:  # the loop may have left the batch unfinished
+                return
             for sequence_number, reason in sorted(self._failures.items()):
                 self._checkpoint(ShardCheckpoint(lease=done.lease, sequence_number=sequence_number, failure=reason))
         self._checkpoint(done)

@@ -109,11 +109,13 @@ class Handling:
             self._start_handler(delivery)
 
     def finish(self, delivery: Delivery, failure: str | None, seen: bool = True) -> None:
-        """A handler has ended."""
+        """A handler has ended. One that returns after it was cancelled may have left its work unfinished."""
         if delivery._stage is not Stage.RUNNING:
             self._abandoned -= 1
             return
         self.running -= 1
+        if failure is None and delivery.cancel_reason:
+            failure = f"{delivery.cancel_reason}: the handler was cancelled"
         if failure is None:
             self._successes += 1
             self._settle(delivery, Step(Kind.ACKNOWLEDGE))

@@ -65,6 +65,7 @@ class Worker(BaseWorker[Client]):
 
     A message is deleted if the function returns. If it raises, the message comes again, and the exception shows in its
     trace and dead letter. A thread cannot be interrupted, so a long handler watches `current_delivery().cancelled`.
+    Once that is set, the message comes again even if the function returns.
     """
 
     def run(self, handle: Callable[[Message], object]) -> None:

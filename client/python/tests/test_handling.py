@@ -82,6 +82,31 @@ class HandlingTest(unittest.TestCase):
         self.assertEqual(self.started[0].cancel_reason, "lease lost")
         self.assertEqual(self.requests(), [])
 
+    def test_a_handler_that_returns_after_its_lease_was_lost_deletes_nothing(self):
+        self.receive("a")
+        self.handling.tick(30)
+        self.handling.finish(self.started[0], None)
+        self.assertEqual(self.requests(), [])
+
+    def test_a_stop_acknowledges_only_what_finishes_within_the_drain_time(self):
+        self.receive("quick")
+        self.receive("slow", "follower", group="g")
+        self.handling.stop(0)
+        self.handling.tick(9)
+        self.handling.finish(self.started[0], None)
+        self.handling.tick(10)
+        self.handling.finish(self.started[1], None)
+        self.assertEqual(
+            self.requests(), [("unseen", "follower"), ("ConsumeRelease", "slow"), ("ConsumeAcknowledge", "quick")]
+        )
+
+    def test_no_message_overtakes_one_whose_handler_returned_after_it_was_cancelled(self):
+        self.receive("a", "b", group="g")
+        self.handling.cancel_handlers()
+        self.handling.finish(self.started[0], None)
+        self.handling.dispatch(0)
+        self.assertEqual(self.requests(), [("unseen", "b"), ("ConsumeRelease", "a")])
+
     def test_an_unanswered_acknowledgement_is_repeated_on_the_next_stream(self):
         self.receive("a")
         self.handling.finish(self.started[0], None)

@@ -3,6 +3,7 @@ import contextvars
 import logging
 import threading
 import unittest
+from contextlib import suppress
 
 import sluice
 import sluice.aio
@@ -127,6 +128,18 @@ class WorkersTest(unittest.TestCase):
         self.push("m")
         self.run_async(handle, drain_seconds=0)
         self.assertEqual([release.reason for release in self.node.settled("release")], ["stop: CancelledError()"])
+
+    def test_a_task_that_swallows_its_cancellation_has_not_succeeded(self):
+        async def handle(worker, message):
+            for task in asyncio.all_tasks():  # as a program does at its end
+                task.cancel()
+            with suppress(asyncio.CancelledError):
+                await asyncio.Event().wait()
+
+        self.push("m")
+        self.assertRaises(asyncio.CancelledError, self.run_async, handle)
+        self.assertEqual([release.receipt_handles for release in self.node.settled("release")], [["m"]])
+        self.assertEqual(self.node.settled("acknowledge"), [])
 
     def test_a_handler_continues_the_trace_of_its_sender(self):
         client, traces = self.node.client(), []

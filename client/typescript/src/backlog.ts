@@ -23,6 +23,11 @@ export class Delivery {
     this.receives = Number(message.attributes.ApproximateReceiveCount ?? 1);
   }
 
+  /** Why the handler was aborted, if it was. */
+  get abortReason(): string | undefined {
+    return this.cancellation?.signal.aborted ? String(this.cancellation.signal.reason) : undefined;
+  }
+
   /** Made when it is first needed, because it costs more than all the rest. */
   get controller(): AbortController {
     return (this.cancellation ??= new AbortController());

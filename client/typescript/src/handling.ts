@@ -84,8 +84,8 @@ export class Handling {
     return true;
   }
 
-  /** A handler has ended. */
-  finish(delivery: Delivery, failure?: string, seen = true): void {
+  /** A handler has ended. One that returns after it was aborted may have left its work unfinished. */
+  finish(delivery: Delivery, failure = delivery.abortReason, seen = true): void {
     if (delivery.stage !== 'running') return void this.abandoned--;
     this.running--;
     if (failure === undefined) {

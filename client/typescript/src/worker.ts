@@ -32,7 +32,10 @@ export interface WorkOptions {
 }
 
 export interface HandlerContext {
-  /** Its reason is a `SluiceError` with the code `HandlerTimeout`, `LeaseLost` or `Stopped`. Throw to give up. */
+  /**
+   * Its reason is a `SluiceError` with the code `HandlerTimeout`, `LeaseLost` or `Stopped`. Once it is aborted, the
+   * message comes again even if the function returns.
+   */
   readonly signal: AbortSignal;
 }
 

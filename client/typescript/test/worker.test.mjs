@@ -122,6 +122,23 @@ test('a lost lease aborts its handler, and is never released', () => {
   assert.deepEqual(releases(), []);
 });
 
+test('a handler that returns after its lease was lost deletes nothing', () => {
+  const { handling, started, push } = rules();
+  push(messages('', 'a'));
+  handling.tick(30_000);
+  handling.finish(started[0]);
+  assert.deepEqual([...handling.settlements.takeRequests()], []);
+});
+
+test('a handler that returns after a stop aborted it has not succeeded', () => {
+  const { handling, started, push, releases } = rules();
+  push(messages('g', 'a', 'b'));
+  handling.stop(0);
+  handling.tick(1);
+  handling.finish(started[0]);
+  assert.deepEqual(releases(), ['b unseen', 'a 2']);
+});
+
 test('an idle handler gets credit while messages wait behind their message group', () => {
   const { handling, push } = rules();
   push(messages('g', 'a', 'b'));

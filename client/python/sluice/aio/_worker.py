@@ -23,6 +23,7 @@ class Worker(BaseWorker[Client]):
 
     A message is deleted if the function returns. If it raises, the message comes again, and the exception shows in its
     trace and dead letter. Its task is cancelled at a timeout, a lost lease or a stop; `current_delivery()` tells which.
+    The message then comes again even if the function returns.
     """
 
     async def run(self, handle: Callable[[Message], Awaitable[object]]) -> None:
