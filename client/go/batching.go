@@ -21,6 +21,8 @@ const (
 	deadlineSpread     = time.Second // the entries of a batch share a deadline, so theirs must not lie further apart
 )
 
+var errNotMentioned = &Error{Code: "InternalFailure", Message: "the response does not mention the message"}
+
 // Result is the outcome of one entry.
 type Result[R any] struct {
 	done  chan struct{}
@@ -85,6 +87,9 @@ func (p *Producer[E, R]) Add(ctx context.Context, entry E) (*Result[R], error) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	if err := p.awaitRoom(ctx); err != nil {
+		return nil, err
+	}
+	if err := p.client.unfinished.add(); err != nil {
 		return nil, err
 	}
 	one.number, one.deadline = p.flushes.add(), time.Now().Add(p.client.timeout)
@@ -194,13 +199,13 @@ func (p *Producer[E, R]) send(batch []*pending[E, R]) (batchMax int, throttled b
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	for _, one := range batch {
-		one.err, one.again = nil, false
+		one.err, one.again = errNotMentioned, false
 	}
 	batchMax, err := p.call(ctx, batch)
 	for _, one := range batch {
 		switch {
 		case len(batch) > 1 && isInvalidRequest(err):
-			one.again, one.batchMax = true, len(batch)/2
+			one.err, one.again, one.batchMax = nil, true, len(batch)/2
 		case err != nil:
 			one.err = err
 		case isTemporary(one.err):
@@ -261,5 +266,6 @@ func (p *Producer[E, R]) finish(one *pending[E, R]) {
 	one.entry = none // its result may live long
 	p.usedBytes -= one.size + entryOverheadBytes
 	p.flushes.finish(one.number, one.err)
+	p.client.unfinished.finish(one.err)
 	close(one.done)
 }

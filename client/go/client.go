@@ -35,6 +35,8 @@ type Client struct {
 	tracing  *Tracing
 	idPrefix uint64
 	ids      atomic.Uint64
+
+	unfinished unfinishedSends
 }
 
 // NewClient checks the settings. The first call connects.
@@ -56,8 +58,8 @@ func NewClient(settings Settings) (*Client, error) {
 	return c, nil
 }
 
-// Close ends all calls. Flush producers first.
-func (c *Client) Close() error { return c.nodes.close() }
+// Close waits for the entries that producers have buffered, and fails if one of them does. Then it ends all calls.
+func (c *Client) Close() error { return errors.Join(c.unfinished.close(), c.nodes.close()) }
 
 // Invoke implements [grpc.ClientConnInterface].
 func (c *Client) Invoke(ctx context.Context, method string, request, response any, options ...grpc.CallOption) error {

@@ -82,6 +82,7 @@ func (f *flushes) finish(number int, failure error) {
 	if failure != nil {
 		if f.reported || f.reportsLeft == 0 {
 			f.failure, f.reported = failure, false
+			warn("a producer cannot send a message", failure) // the program may never flush
 		}
 		f.reportsLeft++
 	}

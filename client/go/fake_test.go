@@ -65,7 +65,9 @@ func (n *fakeNode) SendMessageBatch(
 	n.stored = append(n.stored, request.Entries...)
 	response := &apiv1.SendMessageBatchResponse{MaxEntries: 100}
 	for _, entry := range request.Entries {
-		response.Successful = append(response.Successful, &Sent{Id: entry.Id})
+		if entry.MessageBody != "omitted" {
+			response.Successful = append(response.Successful, &Sent{Id: entry.Id})
+		}
 	}
 	return response, nil
 }

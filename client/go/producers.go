@@ -86,7 +86,7 @@ func (c *Client) Putter(stream string) *Producer[*Record, *Put] {
 		}
 		response, err := c.Streams.PutRecords(ctx, request)
 		for i, put := range response.GetRecords() {
-			if batch[i].value = put; put.ErrorCode != "" {
+			if batch[i].value, batch[i].err = put, nil; put.ErrorCode != "" {
 				batch[i].err = &Error{Code: put.ErrorCode, Message: put.ErrorMessage}
 			}
 		}
@@ -106,7 +106,7 @@ type identified interface{ GetId() string }
 
 func assign[E any, R identified](batch []*pending[E, R], successful []R, failed []*apiv1.BatchResultErrorEntry) {
 	for _, one := range successful {
-		batch[indexOf(one)].value = one
+		batch[indexOf(one)].value, batch[indexOf(one)].err = one, nil
 	}
 	for _, one := range failed {
 		batch[indexOf(one)].err = &Error{Code: one.Code, Message: one.Message}

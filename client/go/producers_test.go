@@ -89,6 +89,38 @@ func TestAnOutageCostsOneTimeoutAndEachCallerOfFlushLearnsOfIt(t *testing.T) {
 	}
 }
 
+func TestClosingTheClientSendsWhatIsBuffered(t *testing.T) {
+	node, client := startFake(t, Settings{})
+	sender := client.Sender("q")
+	for _, body := range numbers(300) {
+		_, err := sender.Add(t.Context(), &Message{MessageBody: body, MessageGroupId: "g"})
+		must(t, err)
+	}
+
+	must(t, client.Close())
+
+	equal(t, node.bodies(), numbers(300)...)
+	if _, err := sender.Add(t.Context(), &Message{MessageBody: "late"}); err == nil {
+		t.Fatal("a closed client took a message")
+	}
+}
+
+func TestClosingTheClientFailsIfABufferedMessageFails(t *testing.T) {
+	node, client := startFake(t, Settings{Timeout: time.Second})
+	node.refuses = func(string) string { return "ServiceUnavailable" }
+	_, err := client.Sender("q").Add(t.Context(), &Message{MessageBody: "m"})
+	must(t, err)
+
+	if client.Close() == nil {
+		t.Fatal("closing succeeded")
+	}
+}
+
+func TestAMessageThatTheResponseDoesNotMentionHasFailed(t *testing.T) {
+	_, client := startFake(t, Settings{})
+	equal(t, send(t, client.Sender("q"), "g", "a", "omitted"), "OK", "InternalFailure")
+}
+
 func TestAConnectionThatOnlyRefusesIsReplacedAndInterceptorsSeeEachAttempt(t *testing.T) {
 	attempts, first := 0, ""
 	count := func(

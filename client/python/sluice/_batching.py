@@ -122,12 +122,14 @@ class Producer(ABC, Generic[Entry, Result]):
             lane = hash(key) % _LANES if key else self._any_lane()
             if not refusal and lane not in self._lanes:
                 self._threads.submit(self._drain, lane)
+                self._lanes[lane] = deque()
+            self._client._unfinished.add()
             deadline = time.monotonic() + self._timeout
             one: _Pending[Entry, Result] = _Pending(entry, key, size, self._flushes.add(), deadline, 1 << 30, refusal)
             one.result.set_running_or_notify_cancel()
             self._used_bytes += size + _ENTRY_OVERHEAD_BYTES
             if not refusal:
-                self._lanes.setdefault(lane, deque()).append(one)
+                self._lanes[lane].append(one)
                 return one.result
         self._finish([one])
         return one.result
@@ -215,6 +217,8 @@ class Producer(ABC, Generic[Entry, Result]):
             room, self._room = self._room, None
         if room:
             room.set_result(None)
+        failure = next((one.outcome for one in finished if isinstance(one.outcome, Exception)), None)
+        self._client._unfinished.finish(len(finished), failure)
         for one in finished:
             if isinstance(one.outcome, Exception):
                 one.result.set_exception(one.outcome)

@@ -1,10 +1,12 @@
 """What a producer remembers of its failures. Not thread-safe."""
 
+import logging
 from concurrent.futures import Future
 from dataclasses import dataclass, field
 
 from ._errors import SluiceError
 
+_log = logging.getLogger("sluice")
 # With more, all keys count as failed.
 _FAILED_KEYS_MAX = 100_000
 
@@ -85,6 +87,7 @@ class Flushes:
         if failure:
             if self._reported or not self._reports_left:
                 self._failure, self._reported = failure, False
+                _log.warning("a producer cannot send a message: %s", failure)  # the program may never flush
             self._reports_left += 1
         for flush in self._waiting:
             if number <= flush.last:

@@ -72,6 +72,27 @@ class ProducersTest(unittest.TestCase):
         self.node.refusal = None
         sender.send("m").result()
 
+    def test_closing_fails_if_a_message_failed(self):
+        sender = sluice.Sender(self.node.client(), "q")
+        with self.assertLogs("sluice"):
+            sender.send("invalid").exception()
+            self.assertRaises(sluice.SluiceError, sender.close)
+
+    def test_closing_the_client_sends_what_is_buffered(self):
+        with self.node.client() as client:
+            sender = sluice.Sender(client, "q")
+            for _ in range(300):
+                sender.send("m", message_group_id="g")
+
+        self.assertEqual(len(self.node.stored), 300)
+        self.assertRaisesRegex(ValueError, "closed", sender.send, "late")
+
+    def test_closing_the_client_fails_if_a_buffered_message_fails(self):
+        self.node.answering.clear()
+        client = self.node.client(timeout=1)
+        sluice.Sender(client, "q").send("m")
+        self.assertRaises(sluice.SluiceError, client.close)
+
     def test_an_object_is_no_body(self):
         with self.assertRaisesRegex(TypeError, "not dict"):
             sluice.Sender(self.node.client(), "q").send({"order": 7})

@@ -53,6 +53,7 @@ export abstract class Producer<Entry, Result> {
   async add(given: Entry): Promise<{ stored: Promise<Result> }> {
     const entry = this.prepare(given);
     const [key, size] = [String(this.keyOf(entry) ?? ''), sizeOf(entry)];
+    this.client.unfinished.add();
     const stored = new Promise<Result>((resolve, reject) => {
       const deadline = performance.now() + this.client.failover.timeoutMs;
       this.#enqueue({ entry, key, size, number: this.#flushes.add(), deadline, batchMax: Infinity, resolve, reject });
@@ -181,12 +182,14 @@ export abstract class Producer<Entry, Result> {
   #finish(one: Pending<Entry, Result>, outcome: Result | Error) {
     this.#usedBytes -= one.size + ENTRY_OVERHEAD_BYTES;
     if (!(outcome instanceof Error)) {
+      this.client.unfinished.finish();
       one.resolve(outcome);
       return this.#flushes.finish(one.number);
     }
     // After a temporary error the message may be stored, which a refusal would deny.
     const failure = isTemporary(outcome) ? outcome : (this.#failedKeys.refusal(one.key) ?? outcome);
     if (this.promisesOrder()) this.#failedKeys.add(one.key, failure);
+    this.client.unfinished.finish(failure);
     one.reject(failure);
     this.#flushes.finish(one.number, failure);
   }

@@ -3,6 +3,7 @@ import { type Api, api } from './contracts';
 import { type CallOptions, call } from './calls';
 import { Failover, type Node } from './failover';
 import type { Settings } from './settings';
+import { UnfinishedSends } from './unfinished';
 
 export type { CallOptions };
 
@@ -25,6 +26,8 @@ export type Service<Name extends ServiceName, Methods = Api[Name]['service']> = 
 export class Client {
   /** @internal */
   readonly failover: Failover;
+  /** @internal */
+  readonly unfinished = new UnfinishedSends();
   readonly queues: Service<'QueueService'> = this.service('QueueService');
   readonly topics: Service<'TopicService'> = this.service('TopicService');
   readonly streams: Service<'StreamService'> = this.service('StreamService');
@@ -50,8 +53,8 @@ export class Client {
     return this.failover.stub<unknown>(api[name], () => node.connection) as InstanceType<Api[Name]>;
   }
 
-  /** Flush producers first. */
-  close(): void {
-    this.failover.close();
+  /** Waits for the messages that producers have buffered, and rejects if one of them fails. Then ends all calls. */
+  close(): Promise<void> {
+    return this.unfinished.close().finally(() => this.failover.close());
   }
 }

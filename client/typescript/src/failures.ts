@@ -1,4 +1,4 @@
-import { SluiceError } from './errors';
+import { SluiceError, warn } from './errors';
 
 /** With more, all keys count as failed. */
 const FAILED_KEYS_MAX = 100_000;
@@ -76,7 +76,10 @@ export class Flushes {
   finish(number: number, failure?: Error): void {
     this.unfinished--;
     if (failure) {
-      if (this.reported || !this.reportsLeft) [this.failure, this.reported] = [failure, false];
+      if (this.reported || !this.reportsLeft) {
+        [this.failure, this.reported] = [failure, false];
+        warn('a producer cannot send a message', failure); // the program may never flush
+      }
       this.reportsLeft++;
     }
     for (const flush of this.waiting) {

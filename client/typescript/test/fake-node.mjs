@@ -39,8 +39,8 @@ export async function startFake(test, settings) {
     server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (error, port) => bound(port)),
   );
   const client = new Client({ ...settings, endpoints: [`127.0.0.1:${port}`] });
-  test.after(() => {
-    client.close();
+  test.after(async () => {
+    await client.close().catch(() => {}); // a test that expects this has checked it
     server.forceShutdown();
   });
   return { node, client };

@@ -63,6 +63,21 @@ test('an outage costs one timeout, and each caller of flush learns of it', async
   await sender.flush();
 });
 
+test('closing the client sends what is buffered', async (t) => {
+  const { node, client } = await startFake(t);
+  const sender = new Sender(client, 'q');
+  for (const messageBody of numbers(300)) await sender.add({ messageBody, messageGroupId: 'g' });
+  await client.close();
+  assert.deepEqual(bodies(node), numbers(300));
+  await assert.rejects(sender.add({ messageBody: 'late' }), /closed/);
+});
+
+test('closing the client fails if a buffered message fails', async (t) => {
+  const { client } = await startFake(t);
+  await new Sender(client, 'q').add({ messageBody: 'invalid' });
+  await assert.rejects(async () => client.close(), { code: 'InvalidParameterValue' });
+});
+
 test('what would be stored as something else is refused', async (t) => {
   const { node, client } = await startFake(t);
   for (const messageBody of [{ order: 7 }, [1], new Uint8Array(1), Promise.resolve(''), '\ud800']) {

@@ -353,10 +353,11 @@ public final class QueueSender implements AutoCloseable {
      * @throws SluiceException if a message has failed. Each such message fails one flush, until a new message follows
      */
     public boolean flush(Duration timeout) {
+        long mark = unreported.mark();
         if (!awaitAnswers(timeout)) {
             return false;
         }
-        unreported.report().ifPresent(failed -> {
+        unreported.report(mark).ifPresent(failed -> {
             throw failed;
         });
         return true;

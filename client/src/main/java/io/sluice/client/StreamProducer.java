@@ -130,8 +130,9 @@ public final class StreamProducer implements AutoCloseable {
 
     /** Waits until all that was sent is stored, or throws why it is not. */
     public void flush() {
+        long mark = unreported.mark();
         acquire(bufferBytes);
-        RuntimeException failed = unreported.report().orElse(failure);
+        RuntimeException failed = unreported.report(mark).orElse(failure);
         room.release(bufferBytes);
         if (failed != null) {
             throw failed;

@@ -2,6 +2,7 @@ package io.sluice.client;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The failures that flushes must still report: one for each failed record, so that no caller of a shared producer is
@@ -10,26 +11,38 @@ import org.jspecify.annotations.Nullable;
 final class UnreportedFailures {
     private @Nullable RuntimeException cause;
     private long records;
+    private long recordsEver;
     private volatile boolean reported;
 
     synchronized void add(int failedRecords, RuntimeException why) {
+        if (records == 0 || reported) {
+            // The program may never flush.
+            LoggerFactory.getLogger(UnreportedFailures.class)
+                    .warn("a producer cannot send a message: {}", why.toString());
+        }
         cause = why;
         records += failedRecords;
+        recordsEver += failedRecords;
         reported = false;
     }
 
-    synchronized Optional<RuntimeException> report() {
-        if (records == 0) {
-            return Optional.empty();
+    /** Begins a flush. It fails for what is unreported now or fails later, whatever other callers do meanwhile. */
+    synchronized long mark() {
+        return recordsEver - records;
+    }
+
+    /** Ends the flush that began with this mark. */
+    synchronized Optional<RuntimeException> report(long mark) {
+        if (records > 0) {
+            records--;
+            reported = true;
         }
-        records--;
-        reported = true;
-        return Optional.ofNullable(cause);
+        return recordsEver > mark ? Optional.ofNullable(cause) : Optional.empty();
     }
 
     /** For closing, which does not repeat what a flush has reported. */
     synchronized Optional<RuntimeException> reportIfNew() {
-        return reported ? Optional.empty() : report();
+        return reported ? Optional.empty() : report(mark());
     }
 
     void noteNewRecord() {

@@ -9,6 +9,7 @@ import io.sluice.api.v1.PutRecordsResponse;
 import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.api.v1.PutRecordsRun;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class StreamProducerTest {
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+    private final UnfinishedSends unfinished = new UnfinishedSends();
 
     private record Call(
             String shard, List<PackedRecord> records, boolean packed, CompletableFuture<PutRecordsResponse> response) {
@@ -98,6 +100,14 @@ final class StreamProducerTest {
                     }
                 })
                 .isInstanceOf(SluiceException.TimedOut.class);
+    }
+
+    @Test
+    void closingTheClientFailsForTheRecordsThatAreNotStored() throws InterruptedException {
+        producer(1 << 20).sendAll(Collections.nCopies(3, OutgoingRecord.of("a", "")));
+        calls.take().answerRuns(true, run("41", 1), run("", 2));
+
+        assertThatThrownBy(() -> unfinished.close(Duration.ZERO)).hasMessageContaining("2 messages had no answer");
     }
 
     @Test
@@ -206,7 +216,7 @@ final class StreamProducerTest {
                 bufferBytes,
                 holdMillisMax,
                 shard -> Optional.of("n1"),
-                new UnfinishedSends(),
+                unfinished,
                 (shard, records, packed) -> {
                     Call call = new Call(shard, RecordBatches.parse(records), packed, new CompletableFuture<>());
                     calls.add(call);

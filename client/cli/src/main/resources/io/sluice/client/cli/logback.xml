@@ -10,6 +10,7 @@
   </appender>
   <logger name="io.sluice" level="WARN"/>
   <logger name="io.sluice.client.consumer.HandlerThreads" level="ERROR"/>
+  <logger name="io.sluice.client.UnreportedFailures" level="OFF"/>
   <root level="ERROR">
     <appender-ref ref="stderr"/>
   </root>
