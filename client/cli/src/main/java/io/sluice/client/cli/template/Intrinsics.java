@@ -136,7 +136,8 @@ final class Intrinsics {
                         place,
                         Base64.getEncoder().encodeToString(argument.text().getBytes(StandardCharsets.UTF_8)));
             case "Fn::Length" ->
-                place.replacedBy(Integer.toString(argument.elements().size()));
+                place.replacedBy(place.scalarNode(
+                        Tag.INT, Integer.toString(argument.elements().size())));
             case "Fn::ToJsonString" -> counted(place, Json.of(argument).toString());
             case "Fn::Equals", "Fn::Not", "Fn::And", "Fn::Or", "Condition" ->
                 place.replacedBy(Boolean.toString(holds(place, call)));

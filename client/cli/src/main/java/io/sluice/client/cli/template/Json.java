@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,8 +20,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /** Converts the values of a template to JSON. */
 final class Json {
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final ObjectMapper MAPPER = new ObjectMapper()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
     private Json() {}
 
@@ -71,8 +73,8 @@ final class Json {
         if (node.getTag().equals(Tag.BOOL)) {
             return BooleanNode.valueOf(text.matches("(?i)true|yes|on"));
         }
-        return !node.getTag().equals(Tag.STR) && text.matches("-?(0|[1-9]\\d{0,30})(\\.\\d{1,30})?")
-                ? new DecimalNode(new BigDecimal(text))
-                : TextNode.valueOf(text);
+        return YamlNumbers.asJson((ScalarNode) node)
+                .<JsonNode>map(number -> new DecimalNode(new BigDecimal(number)))
+                .orElseGet(() -> TextNode.valueOf(text));
     }
 }

@@ -80,7 +80,11 @@ final class Value {
     }
 
     Node textNode(String text) {
-        return new ScalarNode(Tag.STR, text, mark, mark, DumperOptions.ScalarStyle.PLAIN);
+        return scalarNode(Tag.STR, text);
+    }
+
+    Node scalarNode(Tag tag, String text) {
+        return new ScalarNode(tag, text, mark, mark, DumperOptions.ScalarStyle.PLAIN);
     }
 
     SequenceNode listNode(List<Node> nodes) {
@@ -203,12 +207,7 @@ final class Value {
             return listNode(elements().stream().map(one -> one.plain(depth + 1)).toList());
         }
         Node scalar = evaluated().node;
-        return new ScalarNode(
-                scalar == null ? Tag.NULL : scalar.getTag(),
-                textOr("null"),
-                mark,
-                mark,
-                DumperOptions.ScalarStyle.PLAIN);
+        return scalarNode(scalar == null ? Tag.NULL : scalar.getTag(), textOr("null"));
     }
 
     /** The paths of the members that nobody has read, at any depth. */
