@@ -10,6 +10,7 @@ import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TopicServiceGrpc;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Directories;
@@ -29,7 +30,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,11 +145,11 @@ final class ExportRoundTripTest {
             }
             assertThat(lines()).filteredOn(line -> !line.startsWith("[")).isSubsetOf(used);
 
-            Map<Boolean, String> output = new Operator(laptop)
-                    .run("export")
-                    .lines()
-                    .collect(Collectors.partitioningBy(line -> line.startsWith("warning: "), Collectors.joining("\n")));
-            Path file = Files.writeString(ROOT.resolve("exported.yaml"), output.get(false));
+            Operator.Ended export = new Operator(laptop).execute("export");
+            assertThat(export.exitCode()).as(export.err()).isEqualTo(ExitCode.CONDITION);
+            // The pipes get new signing keys.
+            Path file = Files.writeString(
+                    ROOT.resolve("exported.yaml"), export.out().replaceAll("(?m)^ *secret: \\$\\{EXPORTED_.*\n", ""));
             new Operator(production).run("apply " + file);
 
             Site target = new Site(new JsonApi(production), "eu-west-1", "123456789012");
@@ -158,7 +158,7 @@ final class ExportRoundTripTest {
                         .as("seed %d: %s", seed, read.getKey())
                         .isEqualTo(read.getValue());
             }
-            warnings.forEach(warning -> assertThat(output.get(true)).containsPattern(warning));
+            warnings.forEach(warning -> assertThat(export.err()).containsPattern(warning));
             assertThat(new Operator(production).run("apply " + file)).contains("nothing to change");
         }
     }

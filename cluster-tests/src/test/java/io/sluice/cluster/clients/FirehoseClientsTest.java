@@ -107,12 +107,11 @@ final class FirehoseClientsTest extends DeliveryCluster {
         assertThat(duckDb("select page, added, day from '" + BUCKETS + "/lake/visits/**/*.parquet'"))
                 .isEqualTo("cart 7 2027-03-04");
 
-        Path exported = Files.write(
-                folder.resolve("exported.yaml"),
-                operator.run("export")
-                        .lines()
-                        .filter(line -> !line.startsWith("warning: "))
-                        .toList());
+        // The delivery streams of other tests may have settings that no file can hold.
+        var export = operator.execute("export");
+        assertThat(export.err()).doesNotContain(" visits:", " audit:");
+        assertThat(export.exitCode()).isEqualTo(export.err().contains("left out") ? 4 : 0);
+        Path exported = Files.writeString(folder.resolve("exported.yaml"), export.out());
         assertThat(operator.run("apply " + exported)).contains("nothing to change");
         List.of("visits", "audit").forEach(client.firehose()::delete);
         operator.run("apply " + exported);

@@ -120,7 +120,11 @@ final class LambdaEmulatorTest extends HandlerCluster {
                 .matches("nonsense: .* 422: the message names no recipient");
         assertThat(folder.resolve("log")).content().containsOnlyOnce("sent to ops@example.com");
         assertThat(operator.run("apply " + file)).contains("nothing to change");
-        Files.writeString(file, operator.run("export").replaceAll("(?m)^(warning|left out).*$", ""));
+        // The queues of other tests may have settings that no file can hold.
+        Operator.Ended export = operator.execute("export");
+        assertThat(export.err()).doesNotContain("emails");
+        assertThat(export.exitCode()).isEqualTo(export.err().contains("left out") ? 4 : 0);
+        Files.writeString(file, export.out());
         assertThat(file).content().contains("concurrency: 4");
         assertThat(operator.run("apply " + file)).contains("nothing to change");
     }

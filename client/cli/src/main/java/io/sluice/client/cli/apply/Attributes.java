@@ -1,5 +1,6 @@
 package io.sluice.client.cli.apply;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.client.DefinitionClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.QueueLimits;
@@ -9,22 +10,28 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The attributes that a file gives a queue, a topic or a subscription, checked by the cluster. */
 final class Attributes {
+    static final String POLICY = "Policy";
+
     private final Map<String, String> wanted = new TreeMap<>();
     private final Function<Map<String, String>, DefinitionClient.Valid> check;
     private final DefinitionClient.Valid valid;
 
+    /** @param policy gets the file's policy, if it names one, and returns the one to set */
     Attributes(
             Plan plan,
             YamlValue resource,
             Map<String, String> implied,
+            UnaryOperator<Optional<String>> policy,
             Function<Map<String, String>, DefinitionClient.Valid> check) {
         this.check = check;
         List<YamlValue> given = resource.member("attributes").members();
         wanted.putAll(implied);
         given.forEach(attribute -> wanted.put(attribute.name(), value(plan, resource, attribute)));
+        policy.apply(Optional.ofNullable(wanted.get(POLICY))).ifPresent(joined -> wanted.put(POLICY, joined));
         if (implied.isEmpty()) {
             wanted.entrySet()
                     .removeIf(one -> one.getKey().matches("Fifo(Queue|Topic)")
@@ -76,20 +83,31 @@ final class Attributes {
                 JsonText.withTarget(text, target -> plan.deadLetterArn(attribute, plan.localized(target)));
             case QueueLimits.BYTES, QueueLimits.MESSAGES ->
                 attribute.blame(() -> QueueLimits.plain(attribute.name(), text));
-            case "Policy", "RedriveAllowPolicy" -> policy(plan, attribute);
+            case POLICY, "RedriveAllowPolicy" -> policy(plan, attribute);
             case "FilterPolicy" ->
                 resource.member("attributes")
                                 .member("FilterPolicyScope")
                                 .ifGiven(YamlValue::text)
                                 .equals(Optional.of("MessageBody"))
                         ? text
-                        : filterOfAttributes(plan, attribute, text);
+                        : filterOfAttributes(attribute, text);
             default -> text;
         };
     }
 
     private static String policy(Plan plan, YamlValue attribute) {
-        String policy = plan.localized(attribute.textOrJson(YamlValue.Scalars.POLICY));
+        String policy = plan.home().inOwnRegion(plan.localized(attribute.textOrJson(YamlValue.Scalars.POLICY)));
+        for (JsonNode statement : Grants.statements(policy)) {
+            List<JsonNode> resources = Grants.listed(statement.path("Resource"));
+            attribute.require(
+                    resources.isEmpty()
+                            || resources.stream()
+                                    .anyMatch(arn ->
+                                            plan.home().foreignArn(arn.asText()).isEmpty()),
+                    "a statement would never apply, because its Resource " + statement.path("Resource")
+                            + " is not in the region " + plan.home().region() + " and the account "
+                            + plan.home().account());
+        }
         plan.home()
                 .foreignArn(policy)
                 .ifPresent(arn -> plan.warn(
@@ -100,13 +118,12 @@ final class Attributes {
         return policy;
     }
 
-    /** Attributes of messages are mostly texts, so the text True may well be meant. */
-    private static String filterOfAttributes(Plan plan, YamlValue attribute, String typed) {
-        String literal = attribute.textOrJson(YamlValue.Scalars.LITERAL);
-        if (!literal.equals(typed)) {
-            plan.warn(attribute, "is read as " + literal + "; write true, false or null, or quote the text");
-        }
-        return literal;
+    /** Attributes of messages are mostly texts, so True may mean either. A wrong guess would drop messages. */
+    private static String filterOfAttributes(YamlValue attribute, String typed) {
+        attribute.require(
+                attribute.textOrJson(YamlValue.Scalars.LITERAL).equals(typed),
+                "has a value such as True or ~, which may be a text; write true, false or null, or quote the text");
+        return typed;
     }
 
     /** Adds the attributes one by one until the same refusal comes. */

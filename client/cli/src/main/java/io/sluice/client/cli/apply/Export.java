@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -43,18 +44,19 @@ record Export(SluiceClient client, Omissions omissions) {
 
     Map<String, Object> all() {
         Home home = Home.of(client);
-        Quotas quotas = Quotas.read(client, code -> omissions.add("the cluster", "the accounts' quotas (" + code + ")"))
-                .orElse(Quotas.NONE);
+        Quotas quotas = Quotas.read(client, omissions::ofQuotas).orElse(Quotas.NONE);
         Map<String, String> limitsOfNew = quotas.ofNewQueues(home.account());
-        Set<String> queueNames = Set.copyOf(Plan.list(client, "queue", omissions.warnings()));
+        Set<String> queueNames = Set.copyOf(list("queue"));
         Map<String, Object> queues = byName(queueNames, name -> queue(name, queueNames, limitsOfNew));
-        Map<String, Object> streams =
-                byName(Plan.list(client, "stream", omissions.warnings()), name -> stream(name, queueNames));
-        Map<String, Object> topics = byName(
-                Plan.list(client, "topic", omissions.warnings()),
-                name -> topic(name, Map.of("sqs", queueNames, "kinesis", streams.keySet())));
+        Map<String, Object> streams = byName(list("stream"), name -> stream(name, queueNames));
+        Map<String, Object> firehose = new FirehoseExport(client.firehose(), omissions).sections();
+        Map<String, Set<?>> subscribers = Map.of(
+                "sqs", queueNames,
+                "kinesis", streams.keySet(),
+                "firehose", ((Map<?, ?>) firehose.getOrDefault("firehose", Map.of())).keySet());
+        Map<String, Object> topics = byName(list("topic"), name -> topic(name, subscribers));
         Map<String, Object> file = withoutEmpty(Fields.of("queues", queues, "topics", topics, "streams", streams));
-        file.putAll(withoutEmpty(new FirehoseExport(client.firehose(), omissions).sections()));
+        file.putAll(withoutEmpty(firehose));
         if (file.toString().contains(home.account()) || file.toString().contains(home.region())) {
             file.put(Home.KEY, Fields.of("account", home.account(), "region", home.region()));
         }
@@ -63,6 +65,10 @@ record Export(SluiceClient client, Omissions omissions) {
         }
         omissions.ofAccount();
         return file;
+    }
+
+    private List<String> list(String kind) {
+        return Plan.list(client, kind, leftOut -> omissions.add("the account", leftOut));
     }
 
     static Map<String, String> ofQueue(Map<String, String> attributes) {
@@ -92,11 +98,11 @@ record Export(SluiceClient client, Omissions omissions) {
                 "tags",
                 new TreeMap<>(client.queues().tags(name)),
                 "pipes",
-                pipes("queue " + name, pipesOfQueue(name), queues));
+                pipes("queue", name, pipesOfQueue(name), queues));
     }
 
     /** A file with a dead-letter queue that does not exist would be refused. */
-    private void nameDeadLetterQueue(String owner, Map<String, String> attributes, Set<String> queues) {
+    private void nameDeadLetterQueue(String owner, Map<String, String> attributes, Set<?> queues) {
         JsonText.parse(attributes.getOrDefault(JsonText.REDRIVE_POLICY, "")).ifPresent(policy -> {
             String target = Plan.nameOf(policy.path(JsonText.REDRIVE_TARGET).asText());
             if (queues.contains(target)) {
@@ -113,16 +119,17 @@ record Export(SluiceClient client, Omissions omissions) {
     static Map<String, String> ofTopic(SluiceClient client, String name) {
         Map<String, String> shown = new TreeMap<>(client.topics().describe(name).attributes());
         // The default policy has the topic's ARN, which another cluster would not share.
-        shown.remove(
-                "Policy",
-                client.definitions()
-                        .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of())
-                        .attributes()
-                        .get("Policy"));
+        shown.remove(Attributes.POLICY, ofNewTopic(client, name).get(Attributes.POLICY));
         return shown;
     }
 
-    private Map<String, Object> topic(String name, Map<String, Set<String>> exported) {
+    static Map<String, String> ofNewTopic(SluiceClient client, String name) {
+        return client.definitions()
+                .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of())
+                .attributes();
+    }
+
+    private Map<String, Object> topic(String name, Map<String, Set<?>> exported) {
         omissions.ofTopic(name);
         return Fields.of(
                 "attributes",
@@ -132,10 +139,12 @@ record Export(SluiceClient client, Omissions omissions) {
                 "subscriptions",
                 client.topics().subscriptions(name).stream()
                         .map(one -> subscription(one, exported))
+                        .filter(one -> !one.isEmpty())
                         .toList());
     }
 
-    private Map<String, Object> subscription(SubscriptionInfo info, Map<String, Set<String>> exported) {
+    /** Empty if its subscriber is missing, because such a file would be refused. */
+    private Map<String, Object> subscription(SubscriptionInfo info, Map<String, Set<?>> exported) {
         Map<String, String> all = client.topics().subscriptionAttributes(info.arn());
         Map<String, String> shown = ofSubscription(all);
         String owner = "subscription of " + info.endpoint() + " to " + Plan.nameOf(info.topicArn());
@@ -143,15 +152,21 @@ record Export(SluiceClient client, Omissions omissions) {
         if (all.containsKey("ReplayPolicy")) {
             omissions.add(owner, "its ReplayPolicy");
         }
-        if (info.endpoint().contains(":****@")) {
-            omissions.add(owner, "its password");
-        }
+        String endpoint = info.endpoint().contains(":****@")
+                ? info.endpoint().replace(":****@", ":" + omissions.variableFor(Plan.nameOf(info.topicArn())) + "@")
+                : info.endpoint();
         String name = Plan.nameOf(info.endpoint());
-        boolean byName = exported.getOrDefault(info.protocol(), Set.of()).contains(name)
+        boolean own = exported.containsKey(info.protocol())
                 && account(info.endpoint()).equals(account(info.topicArn()));
-        Map<String, Object> subscription = byName
-                ? new LinkedHashMap<>(Map.of(info.protocol().equals("sqs") ? "queue" : "stream", name))
-                : Fields.of("protocol", info.protocol(), "endpoint", info.endpoint());
+        if (own && !exported.getOrDefault(info.protocol(), Set.of()).contains(name)) {
+            omissions.add(
+                    "topic " + Plan.nameOf(info.topicArn()), "the subscription of " + name + ", which is missing");
+            return Map.of();
+        }
+        Map<String, Object> subscription = own
+                ? new LinkedHashMap<>(Map.of(
+                        Map.of("sqs", "queue", "kinesis", "stream").getOrDefault(info.protocol(), "firehose"), name))
+                : Fields.of("protocol", info.protocol(), "endpoint", endpoint);
         subscription.put("attributes", settings(shown));
         return withoutEmpty(subscription);
     }
@@ -163,11 +178,12 @@ record Export(SluiceClient client, Omissions omissions) {
         stream.putAll(StreamSettings.TABLE.differences(
                 new StreamSettings(client.streams(), info), StreamSettings.defaults(client.streams(), name)));
         stream.put("tags", new TreeMap<>(client.streams().tags(name)));
-        stream.put("pipes", pipes("stream " + name, client.pipes().list(PipeClient.Source.ofStream(name)), queues));
+        stream.put("pipes", pipes("stream", name, client.pipes().list(PipeClient.Source.ofStream(name)), queues));
         return stream;
     }
 
-    private Map<String, Object> pipes(String owner, List<PipeClient.Info> listed, Set<String> queues) {
+    private Map<String, Object> pipes(String kind, String source, List<PipeClient.Info> listed, Set<String> queues) {
+        String owner = kind + " " + source;
         Map<String, Object> pipes = new TreeMap<>();
         for (PipeClient.Info info : listed) {
             PipeClient.Definition pipe = info.definition();
@@ -179,28 +195,22 @@ record Export(SluiceClient client, Omissions omissions) {
             if (info.paused()) {
                 omissions.add(owner, "the pause of its pipe " + pipe.name());
             }
-            omissions.addIf(
-                    pipe.handler().isPresent(),
-                    owner,
-                    "the signing key of its pipe " + pipe.name()
-                            + "; a new pipe gets another, unless you add secretFile");
             Map<String, Object> fields =
                     Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()));
             pipe.handler().map(HandlerSettings::of).ifPresent(fields::putAll);
+            pipe.handler().ifPresent(any -> fields.put("secret", omissions.variableFor(source + "_" + pipe.name())));
             pipe.link().map(LinkSettings::of).ifPresent(fields::putAll);
             pipes.put(pipe.name(), withoutEmpty(fields));
         }
         return pipes;
     }
 
-    /** A key that could export before need not have this permission, and an older cluster has no such pipes. */
+    /** A key that could export before need not have this permission. */
     private List<PipeClient.Info> pipesOfQueue(String name) {
         try {
             return client.pipes().list(PipeClient.Source.ofQueue(name));
         } catch (SluiceException.Rejected e) {
-            if (e.code().startsWith("AccessDenied")) {
-                omissions.add("queue " + name, "whatever ListPipes would show (" + e.code() + ")");
-            }
+            omissions.add("queue " + name, "whatever ListPipes would show (" + e.code() + ")");
             return List.of();
         }
     }
@@ -234,7 +244,7 @@ record Export(SluiceClient client, Omissions omissions) {
 
     private static Map<String, Object> byName(Collection<String> listed, Function<String, Map<String, Object>> read) {
         Map<String, Object> resources = new TreeMap<>();
-        listed.forEach(name -> resources.put(name, withoutEmpty(read.apply(name))));
+        new TreeSet<>(listed).forEach(name -> resources.put(name, withoutEmpty(read.apply(name))));
         return resources;
     }
 

@@ -3,6 +3,8 @@ package io.sluice.client.cli.apply;
 import io.sluice.client.ClientConfig;
 import io.sluice.client.Transports;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.transport.Transport;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -18,7 +20,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
-        description = "Prints the account's queues, topics and streams, and all quotas, as a file for sluice apply.")
+        description = {
+            "Prints the account's queues, topics and streams, and all quotas, as a file for sluice apply.",
+            "Exits with 4 if the account has something that the file cannot hold."
+        })
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
     private Cluster cluster;
@@ -34,18 +39,20 @@ public final class ExportCommand implements Callable<Integer> {
         return cluster.run((client, out) -> {
             ClientConfig config = cluster.global().connection();
             try (Transport transport = Transports.open(config, config.addresses())) {
-                Map<String, Object> resources = new Export(
-                                client,
-                                new Omissions(
-                                        transport,
-                                        config.callTimeout(),
-                                        warning -> cluster.err().println("warning: " + warning)))
-                        .all();
+                Omissions omissions = new Omissions(
+                        transport,
+                        config.callTimeout(),
+                        warning -> cluster.err().println("warning: " + warning));
+                Map<String, Object> resources = new Export(client, omissions).all();
                 out.print(
                         () -> resources,
                         () -> new Yaml(new Decimals(layout), layout)
                                 .dump(resources)
                                 .replaceFirst("\n\\z", ""));
+                if (omissions.count() > 0) {
+                    throw new CommandFailure(
+                            ExitCode.CONDITION, "the file is not complete: it lacks what the warnings above name");
+                }
             }
         });
     }

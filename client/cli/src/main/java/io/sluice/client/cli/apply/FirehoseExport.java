@@ -1,6 +1,7 @@
 package io.sluice.client.cli.apply;
 
 import io.sluice.api.v1.DeliveryStreamDescription;
+import io.sluice.api.v1.HttpDestination;
 import io.sluice.client.FirehoseClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.firehose.DestinationSettings;
@@ -29,14 +30,20 @@ record FirehoseExport(FirehoseClient firehose, Omissions omissions) {
         String owner = "delivery stream " + name;
         omissions.addIf(found.getPaused(), owner, "its pause");
         omissions.addIf(found.getSource().hasDirectPutSourceDescription(), owner, "its throughput hint");
+        boolean http = found.getDestinations(0).hasHttpEndpointDestinationDescription();
+        HttpDestination endpoint = found.getDestinations(0).getHttpEndpointDestinationDescription();
         omissions.addIf(
-                settings.hasOtherSettings(),
-                owner,
-                "any access key, request attributes, backup mode, delimiter, or options of JSON and Parquet");
+                endpoint.getRequestConfiguration().getCommonAttributesCount() > 0, owner, "its request attributes");
+        omissions.addIf(endpoint.getS3BackupMode().equals("AllData"), owner, "its backup mode");
+        omissions.addIf(settings.hasOtherSettings(), owner, "its delimiter, or its options of JSON and Parquet");
         Map<String, Object> fields =
                 Fields.of("stream", DestinationSettings.streamOf(found), "tags", new TreeMap<>(firehose.tags(name)));
         fields.values().removeAll(List.of("", Map.of()));
         fields.putAll(settings.withoutDefaults(name));
+        if (http) {
+            // The cluster does not even show whether there is one.
+            fields.put(FirehosePlanner.ACCESS_KEY, omissions.variableFor(name));
+        }
         return fields;
     }
 }

@@ -7,10 +7,13 @@ import io.sluice.client.StartPosition;
 import io.sluice.client.cli.firehose.DestinationSettings;
 import io.sluice.client.cli.stream.ReadCommand;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Plans the sections {@code schemas} and {@code firehose}. A setting that the file leaves out gets its default. */
-record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
+record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Secrets secrets) {
+    static final String ACCESS_KEY = "accessKey";
+
     void addAll(YamlValue section) {
         Map<String, String> stored = schemas.isGiven() ? firehose.schemas() : Map.of();
         for (YamlValue schema : schemas.members()) {
@@ -27,14 +30,17 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
     }
 
     private void add(YamlValue given) {
-        given.allowOnly(Stream.concat(Stream.of("stream", "from", "tags"), DestinationSettings.IN_FILES.keys().stream())
+        given.allowOnly(Stream.concat(
+                        Stream.of("stream", "from", "tags", ACCESS_KEY), DestinationSettings.IN_FILES.keys().stream())
                 .toArray(String[]::new));
         String name = given.name();
         String stream = given.member("stream").ifGiven(YamlValue::text).orElse("");
         given.member("from").require(!stream.isEmpty() || !given.member("from").isGiven(), "needs a stream");
         DestinationSettings wanted = read(given);
+        Optional<String> accessKey = accessKey(given);
+        accessKey.ifPresent(key -> given.member(ACCESS_KEY).blame(() -> wanted.set(ACCESS_KEY, key)));
         var request = wanted.creation(name, stream.isEmpty() ? "" : streamArn(given.member("stream")));
-        plan.tags(given)
+        plan.tags(given, "firehose")
                 .forEach((key, value) -> request.addTagsBuilder().setKey(key).setValue(value));
         given.blame(() -> firehose.create(request.clone().setDryRun(true).build()));
         if (plan.deliveryStreams().exists(name)) {
@@ -42,6 +48,8 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
             given.require(
                     DestinationSettings.streamOf(found).equals(stream), "its source cannot change; delete it first");
             addChanges(given, found, wanted);
+            accessKey.ifPresent(key -> plan.addUnshown(
+                    given, "set the access key of " + name, () -> change(name, wanted, Map.of(ACCESS_KEY, key))));
             return;
         }
         YamlValue from = given.member("from");
@@ -55,6 +63,14 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
                         : () -> firehose.create(request.build(), start));
     }
 
+    private Optional<String> accessKey(YamlValue given) {
+        YamlValue key = given.member(ACCESS_KEY);
+        key.require(!key.isGiven() || given.member("url").isGiven(), "needs a url");
+        return secrets.isKept(key, plan.deliveryStreams().exists(given.name()))
+                ? Optional.empty()
+                : key.ifGiven(secrets::expanded);
+    }
+
     private void addChanges(YamlValue given, DeliveryStreamDescription found, DestinationSettings wanted) {
         String name = given.name();
         Map<String, Object> changes = wanted.values();
@@ -65,8 +81,7 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
                     "change delivery stream " + name + ": " + String.join(", ", changes.keySet()),
                     () -> change(name, wanted, changes));
         }
-        plan.addTags(
-                given, "delivery stream " + name, () -> firehose.tags(name), missing -> firehose.tag(name, missing));
+        plan.addTags(given, "firehose", () -> firehose.tags(name), missing -> firehose.tag(name, missing));
         if (found.getPaused()) {
             plan.warn(given, "is paused, and stays so");
         }
@@ -95,9 +110,10 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
         given.member("bucket").require(given.member("bucket").isGiven(), "is missing");
         schema.require(!schema.isGiven() || !given.member("columns").isGiven(), "give a schema or columns, not both");
         given.members().stream()
-                .filter(value -> value.name().matches("columns|schema")
-                        && (!value.isGiven() || value.text().isBlank()))
-                .forEach(value -> plan.warn(value, "is empty, so the records are written as lines and not as Parquet"));
+                .filter(value -> value.name().matches("columns|schema"))
+                .forEach(value -> value.require(
+                        value.isGiven() && !value.text().isBlank(),
+                        "is empty; remove it if the records are to be written as lines and not as Parquet"));
         DestinationSettings settings = given.applyTo(
                 DestinationSettings.defaults(given.name(), given.member("url").isGiven()),
                 DestinationSettings.IN_FILES);

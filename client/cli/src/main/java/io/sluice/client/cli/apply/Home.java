@@ -42,6 +42,11 @@ record Home(String account, String region) {
                 .replaceAll("(?<=[:\"])" + account + "(?=:)|(?<=\")" + account + "(?=\")", target.account);
     }
 
+    /** An account's resources have one region here, so a policy that named another would never match them. */
+    String inOwnRegion(String policy) {
+        return ARN.matcher(policy).replaceAll(arn -> hasOwnRegion(arn) ? "$1" + region + "$3" : "$0");
+    }
+
     /** The beginning of an ARN in the text that has another account or region. */
     Optional<String> foreignArn(String text) {
         return ARN.matcher(text)

@@ -20,6 +20,7 @@ import io.sluice.client.transport.CallFailure;
 import io.sluice.client.transport.CallSpec;
 import io.sluice.client.transport.Transport;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,9 +28,41 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Names the settings that resources have, and that a resource file cannot hold. */
-record Omissions(Transport transport, Duration timeout, Consumer<String> warnings) {
+final class Omissions {
+    private final Transport transport;
+    private final Duration timeout;
+    private final Consumer<String> warnings;
+    private final Set<String> variables = new HashSet<>();
+    private int count;
+
+    Omissions(Transport transport, Duration timeout, Consumer<String> warnings) {
+        this.transport = transport;
+        this.timeout = timeout;
+        this.warnings = warnings;
+    }
+
+    int count() {
+        return count;
+    }
+
     void add(String owner, String what) {
+        count++;
         warnings.accept("left out of " + owner + ": " + what);
+    }
+
+    /** Quotas belong to the cluster, so the export of an account is whole without them. */
+    void ofQuotas(String errorCode) {
+        warnings.accept("left out of the cluster: the accounts' quotas (" + errorCode + ")");
+    }
+
+    /** A new variable to stand for a secret. That is no omission, because the file cannot be applied without it. */
+    String variableFor(String owner) {
+        String name = Secrets.EXPORTED + owner.replaceAll("\\W", "_");
+        String free = name;
+        for (int number = 2; !variables.add(free); number++) {
+            free = name + "_" + number;
+        }
+        return "${" + free + "}";
     }
 
     void ofQueue(String name) {

@@ -8,8 +8,14 @@ import io.sluice.client.StartPosition;
 import io.sluice.client.cli.stream.HandlerSettings;
 import io.sluice.client.cli.stream.LinkSettings;
 import io.sluice.client.cli.stream.ReadCommand;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Plans the pipes of queues and streams. They come last, so that no handler is called before all else is set up. */
@@ -31,11 +37,31 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         List<YamlValue> given = resource.member("pipes").members();
         List<PipeClient.Info> running =
                 resource.member("pipes").isGiven() && names.exists(resource.name()) ? listed(source, given) : List.of();
-        running.stream()
-                .map(PipeClient.Info::definition)
-                .filter(old -> given.stream().noneMatch(pipe -> pipe.name().equals(old.name())))
-                .forEach(old -> tellOfUnnamed(resource, source, old, running));
-        given.forEach(pipe -> add(resource.name(), source, pipe, running));
+        Map<String, PipeClient.Definition> afterwards = new TreeMap<>();
+        running.forEach(old -> afterwards.put(old.definition().name(), old.definition()));
+        Set<String> unnamed = new TreeSet<>(afterwards.keySet());
+        given.forEach(pipe -> unnamed.remove(pipe.name()));
+        // Those that exist come first, so that one gives up its filter before another joins it.
+        for (YamlValue pipe : given.stream()
+                .sorted(Comparator.comparing(pipe -> !afterwards.containsKey(pipe.name())))
+                .toList()) {
+            afterwards.put(pipe.name(), add(resource.name(), source, pipe, running));
+        }
+        String delete = "sluice " + names.kind() + " pipe delete " + resource.name() + " ";
+        if (source.stream().isEmpty() && !given.isEmpty()) {
+            requireNoFilterBesideAnother(
+                    resource, afterwards.values(), unnamed.stream().findFirst().map(name -> delete + name));
+        }
+        for (PipeClient.Definition other : afterwards.values()) {
+            boolean deletes = source.stream().isEmpty() && !other.filterPolicy().isEmpty();
+            if (unnamed.contains(other.name())) {
+                plan.warn(
+                        resource,
+                        "also has the pipe " + other.name()
+                                + (deletes ? ", which deletes the messages that its filter does not match" : "")
+                                + "; to remove it: " + delete + other.name());
+            }
+        }
     }
 
     /** A file without pipes needs no permission to list them. */
@@ -50,33 +76,27 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         }
     }
 
-    /** The pipe of a queue deletes what its filter does not match, also what another pipe is meant to get. */
-    private void tellOfUnnamed(
-            YamlValue resource, PipeClient.Source source, PipeClient.Definition other, List<PipeClient.Info> running) {
-        boolean ofQueue = source.stream().isEmpty();
-        boolean deletes = ofQueue && !other.filterPolicy().isEmpty();
-        String fact = "also has the pipe " + other.name()
-                + (deletes ? ", which deletes the messages that its filter does not match" : "");
-        String remedy =
-                "sluice %s pipe delete %s %s".formatted(ofQueue ? "queue" : "stream", resource.name(), other.name());
-        for (YamlValue pipe : resource.member("pipes").members()) {
-            Optional<PipeClient.Definition> before = running.stream()
-                    .map(PipeClient.Info::definition)
-                    .filter(one -> one.name().equals(pipe.name()))
-                    .findFirst();
-            boolean getsFilter = ofQueue
-                    && pipe.member("filter").isGiven()
-                    && before.map(one -> one.filterPolicy().isEmpty()).orElse(true);
-            resource.require(
-                    !getsFilter && !(deletes && before.isEmpty()),
-                    fact + (getsFilter ? ", and the filter of " + pipe.name() + " would delete its messages" : "")
-                            + "; give each its own queue, or first run: " + remedy);
+    /** The pipe of a queue deletes what its filter does not match. The cluster could refuse that only midway. */
+    private static void requireNoFilterBesideAnother(
+            YamlValue queue, Collection<PipeClient.Definition> pipes, Optional<String> remedy) {
+        List<PipeClient.Definition> consumers =
+                pipes.stream().filter(pipe -> !pulls(pipe).orElse(false)).toList();
+        for (PipeClient.Definition pipe : consumers) {
+            queue.require(
+                    pipe.filterPolicy().isEmpty() || consumers.size() == 1,
+                    "has several pipes, and the filter of " + pipe.name() + " would delete its messages; give each"
+                            + " its own queue"
+                            + remedy.map(command -> ", or first run: " + command)
+                                    .orElse(""));
         }
-        plan.warn(resource, fact + "; to remove it: " + remedy);
     }
 
-    private void add(String sourceName, PipeClient.Source source, YamlValue given, List<PipeClient.Info> running) {
-        PipeClient.Definition pipe = read(given, source);
+    private PipeClient.Definition add(
+            String sourceName, PipeClient.Source source, YamlValue given, List<PipeClient.Info> running) {
+        Optional<PipeClient.Info> old = running.stream()
+                .filter(one -> one.definition().name().equals(given.name()))
+                .findFirst();
+        PipeClient.Definition pipe = read(given, source, old.isPresent());
         var unused = given.blame(() -> {
             pipes.check(source, pipe);
             return pipe;
@@ -88,9 +108,6 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
                         .orElse("oldest"),
                 ""));
         String what = "pipe " + pipe.name() + " " + ends(sourceName, pipe);
-        Optional<PipeClient.Info> old = running.stream()
-                .filter(one -> one.definition().name().equals(pipe.name()))
-                .findFirst();
         if (old.isEmpty()) {
             plan.add(
                     given,
@@ -98,7 +115,7 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
                     source.stream().isEmpty()
                             ? () -> pipes.create(source, pipe)
                             : () -> pipes.create(source, pipe, start));
-            return;
+            return pipe;
         }
         PipeClient.Definition before = old.get().definition();
         given.require(
@@ -115,6 +132,7 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         if (old.get().paused()) {
             plan.warn(given, "is paused, and stays so");
         }
+        return pipe;
     }
 
     private static String ends(String own, PipeClient.Definition pipe) {
@@ -137,7 +155,7 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
                 && !pipes.signingSecret(source, pipe.name()).equals(Optional.of(pipe.signingSecret()));
     }
 
-    private PipeClient.Definition read(YamlValue given, PipeClient.Source source) {
+    private PipeClient.Definition read(YamlValue given, PipeClient.Source source, boolean exists) {
         if (source.stream().isEmpty()
                 && (given.member("from").isGiven() || given.member("to").isGiven())) {
             given.allowOnly(LinkSettings.TABLE.keys().toArray(String[]::new));
@@ -157,7 +175,9 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
                         "",
                         Optional.of(handler(given)),
                         filter,
-                        Secrets.isGiven(given) ? secrets.read(given) : "")
+                        Secrets.isGiven(given) && !secrets.isKept(given.member("secret"), exists)
+                                ? secrets.read(given)
+                                : "")
                 : new PipeClient.Definition(given.name(), queue(given.member("queue")), Optional.empty(), filter);
     }
 

@@ -3,6 +3,8 @@ package io.sluice.client.cli.apply;
 import com.google.common.base.Suppliers;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.template.Translation;
+import io.sluice.client.cli.template.Translation.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,21 +27,35 @@ final class Plan {
     private final Supplier<Home> home;
     private final Optional<Home> origin;
     private final Supplier<Optional<Quotas>> quotas;
+    private final Optional<Translation> template;
+    private final Map<Resource, String> marks;
 
-    /** One line of the output, and the call that makes it true. */
-    record Change(YamlValue place, String description, Runnable action) {}
+    /**
+     * One line of the output, and the call that makes it true.
+     *
+     * @param shown false for a template's mark, and for a secret that is set again because it cannot be compared
+     */
+    record Change(YamlValue place, String description, boolean shown, Runnable action) {}
+
+    /** @param whole false if the key may list only those within its scope */
+    record Listing(Set<String> names, boolean whole) {
+        static Listing of(SluiceClient client, String kind) {
+            List<String> leftOut = new ArrayList<>();
+            return new Listing(Set.copyOf(list(client, kind, leftOut::add)), leftOut.isEmpty());
+        }
+    }
 
     /** The resources of a kind in the file and in the cluster. A kind that the file does not use is not listed. */
-    record Names(String kind, Set<String> declared, Supplier<Set<String>> existing) {
+    record Names(String kind, Set<String> declared, Supplier<Listing> existing) {
         Names(String kind, YamlValue section, SluiceClient client) {
             this(
                     kind,
                     section.members().stream().map(YamlValue::name).collect(Collectors.toSet()),
-                    Suppliers.memoize(() -> Set.copyOf(list(client, kind, narrowed -> {}))));
+                    Suppliers.memoize(() -> Listing.of(client, kind)));
         }
 
         boolean exists(String name) {
-            return existing.get().contains(name);
+            return existing.get().names().contains(name);
         }
 
         void requireKnown(YamlValue place, String name) {
@@ -49,7 +65,18 @@ final class Plan {
         }
     }
 
-    Plan(SluiceClient client, YamlValue file, Consumer<String> warnings) {
+    /**
+     * @param template what the file was made of
+     * @param marks the values of {@link TemplateMark#TAG}
+     */
+    Plan(
+            SluiceClient client,
+            YamlValue file,
+            Optional<Translation> template,
+            Map<Resource, String> marks,
+            Consumer<String> warnings) {
+        this.template = template;
+        this.marks = marks;
         this.warnings = warnings;
         this.home = Suppliers.memoize(() -> Home.of(client));
         this.origin = file.member(Home.KEY).ifGiven(Home::read);
@@ -61,7 +88,7 @@ final class Plan {
     }
 
     /** The names of a kind; for a key that may not list them all, those within its scope. */
-    static List<String> list(SluiceClient client, String kind, Consumer<String> warnings) {
+    static List<String> list(SluiceClient client, String kind, Consumer<String> leftOut) {
         try {
             List<String> listed = switch (kind) {
                 case "queue" -> client.queues().listQueues("");
@@ -74,7 +101,7 @@ final class Plan {
             if (!e.code().startsWith("AccessDenied") || kind.equals("firehose")) {
                 throw e;
             }
-            warnings.accept("left out: the " + kind + "s outside this key's scope");
+            leftOut.accept("the " + kind + "s outside this key's scope");
             return client.overview().names(kind);
         }
     }
@@ -91,6 +118,15 @@ final class Plan {
         if (!unnamed.isEmpty()) {
             warn(resource, "keeps its " + String.join(", ", unnamed) + ", which the file does not name");
         }
+    }
+
+    boolean isOfTemplate() {
+        return template.isPresent();
+    }
+
+    Grants grants(String kind, String name) {
+        return new Grants(
+                template.map(one -> one.grants().get(new Resource(kind, name))).orElse(List.of()));
     }
 
     /** Whether a new queue would get this limit from its account, or the key may not find that out. */
@@ -135,22 +171,31 @@ final class Plan {
     }
 
     void add(YamlValue place, String description, Runnable action) {
-        changes.add(new Change(place, description, action));
+        changes.add(new Change(place, description, true, action));
+    }
+
+    void addUnshown(YamlValue place, String description, Runnable action) {
+        changes.add(new Change(place, description, false, action));
     }
 
     /** Adds nothing if the resource has all these tags. */
     void addTags(
-            YamlValue place, String what, Supplier<Map<String, String>> current, Consumer<Map<String, String>> tag) {
-        Map<String, String> missing = tags(place);
+            YamlValue place, String kind, Supplier<Map<String, String>> current, Consumer<Map<String, String>> tag) {
+        Map<String, String> missing = tags(place, kind);
         if (!missing.isEmpty()) {
             current.get().forEach(missing::remove);
         }
-        if (!missing.isEmpty()) {
-            add(place, "tag " + what + ": " + String.join(", ", missing.keySet()), () -> tag.accept(missing));
+        String what = "tag " + (kind.equals("firehose") ? "delivery stream" : kind) + " " + place.name();
+        Set<String> shown = new TreeSet<>(missing.keySet());
+        shown.remove(TemplateMark.TAG);
+        if (!shown.isEmpty()) {
+            add(place, what + ": " + String.join(", ", shown), () -> tag.accept(missing));
+        } else if (!missing.isEmpty()) {
+            addUnshown(place, what + " with its template", () -> tag.accept(missing));
         }
     }
 
-    Map<String, String> tags(YamlValue resource) {
+    Map<String, String> tags(YamlValue resource, String kind) {
         Map<String, String> tags = new TreeMap<>();
         for (YamlValue tag : resource.member("tags").members()) {
             if (!tag.isGiven() && !tag.text().isEmpty()) {
@@ -158,6 +203,8 @@ final class Plan {
             }
             tags.put(tag.name(), tag.text());
         }
+        Optional.ofNullable(marks.get(new Resource(kind, resource.name())))
+                .ifPresent(mark -> tags.put(TemplateMark.TAG, mark));
         return tags;
     }
 

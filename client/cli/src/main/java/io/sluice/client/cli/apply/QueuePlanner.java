@@ -17,11 +17,13 @@ record QueuePlanner(Plan plan, QueueClient queues) {
     private Runnable add(YamlValue queue) {
         queue.allowOnly("attributes", "tags", "pipes");
         String name = queue.name();
-        Map<String, String> tags = plan.tags(queue);
+        Map<String, String> tags = plan.tags(queue, "queue");
+        Map<String, String> current = plan.queues().exists(name) ? current(name) : Map.of();
         Attributes attributes = new Attributes(
                 plan,
                 queue,
                 Plan.implied(name, "FifoQueue"),
+                policy -> plan.grants("queue", name).joinedWith(policy, current.getOrDefault(Attributes.POLICY, "")),
                 given -> plan.client().definitions().checkQueue(name, given, tags));
         JsonText.parse(attributes.wanted().getOrDefault(JsonText.REDRIVE_POLICY, ""))
                 .ifPresent(policy -> queue.member("attributes")
@@ -31,8 +33,7 @@ record QueuePlanner(Plan plan, QueueClient queues) {
                                         == name.endsWith(".fifo"),
                                 "a queue and its dead-letter queue are both FIFO or both standard"));
         if (plan.queues().exists(name)) {
-            plan.addTags(queue, "queue " + name, () -> queues.tags(name), missing -> queues.tag(name, missing));
-            Map<String, String> current = current(name);
+            plan.addTags(queue, "queue", () -> queues.tags(name), missing -> queues.tag(name, missing));
             plan.warnOfUnnamed(queue, withoutImpliedLimits(Export.ofQueue(current), attributes), attributes);
             return () -> change(queue, attributes.missingFrom(current));
         }

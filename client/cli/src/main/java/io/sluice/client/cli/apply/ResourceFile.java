@@ -2,77 +2,117 @@ package io.sluice.client.cli.apply;
 
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.GlobalOptions;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.template.Template;
 import io.sluice.client.cli.template.TemplateOptions;
 import io.sluice.client.cli.template.Translation;
+import io.sluice.client.file.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** A file of queues, topics, streams, delivery streams, access keys and quotas, or a template of CloudFormation. */
 public final class ResourceFile {
     private final YamlValue document;
     private final TemplateOptions templateOptions;
 
-    private ResourceFile(YamlValue document, TemplateOptions templateOptions) {
+    /** Empty unless it is a template. */
+    private final Optional<TemplateOrigin> origin;
+
+    private ResourceFile(YamlValue document, TemplateOptions templateOptions, Optional<TemplateOrigin> origin) {
         this.document = document;
         this.templateOptions = templateOptions;
+        this.origin = origin;
     }
 
     public static ResourceFile read(Path file, TemplateOptions templateOptions) throws IOException {
-        YamlValue root = YamlValue.read(file);
-        if (!Template.isOne(root.node())) {
-            root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", "accounts", Home.KEY);
-            root.require(
-                    !templateOptions.isAnyGiven(), "is no template of CloudFormation, so it takes no options of one");
+        String text = SavedText.read(file);
+        YamlValue root = YamlValue.parse(file, text);
+        if (Template.isOne(root.node())) {
+            TemplateOrigin origin = TemplateOrigin.of(file, text + templateOptions.parametersAsText());
+            return new ResourceFile(root, templateOptions, Optional.of(origin));
         }
-        return new ResourceFile(root, templateOptions);
+        root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", "accounts", Home.KEY);
+        root.require(!templateOptions.isAnyGiven(), "is no template of CloudFormation, so it takes no options of one");
+        return new ResourceFile(root, templateOptions, Optional.empty());
     }
 
     /** Checks the whole file, and only then makes and prints each change. */
     public void apply(SluiceClient client, GlobalOptions options, boolean dryRun) {
-        Node node = document.node();
-        if (node == null || !Template.isOne(node)) {
-            apply(document, client, options, dryRun);
+        if (origin.isEmpty()) {
+            make(plan(document, Optional.empty(), Map.of(), client, options), options.output(), dryRun);
             return;
         }
         Home home = Home.of(client);
-        Translation translation =
-                Template.translate(document.file(), node, templateOptions, home.account(), home.region());
+        Ownership ownership = new Ownership(client, origin.get(), templateOptions.namesStack());
+        Translation byPath = translate(templateOptions.stackOf(document.file()), home);
+        Translation translation = ownership
+                .earlierStack(byPath)
+                .map(stack -> translate(stack, home))
+                .orElse(byPath);
         translation.notes().forEach(note -> options.err().println("note: " + note));
-        apply(new YamlValue(document.file(), 1, document.name(), translation.resources()), client, options, dryRun);
+        translation.omissions().forEach(omission -> options.err().println("not supported: " + omission));
+        if (!translation.omissions().isEmpty() && !templateOptions.allowsOmissions()) {
+            throw new CommandFailure(
+                    ExitCode.ERROR, "nothing is applied; remove what is not supported, or give --partial for the rest");
+        }
+        YamlValue file = new YamlValue(document.file(), 1, document.name(), translation.resources());
+        Plan plan = plan(file, Optional.of(translation), ownership.claim(translation, file), client, options);
+        make(plan, options.output(), dryRun);
         new TemplateReport(translation, home, client.queues(), dryRun).print(options.output());
     }
 
-    private static void apply(YamlValue root, SluiceClient client, GlobalOptions options, boolean dryRun) {
-        Output out = options.output();
+    private Translation translate(String stack, Home home) {
+        return Template.translate(
+                document.file(),
+                Objects.requireNonNull(document.node()),
+                templateOptions,
+                stack,
+                home.account(),
+                home.region());
+    }
+
+    private static Plan plan(
+            YamlValue root,
+            Optional<Translation> template,
+            Map<Translation.Resource, String> marks,
+            SluiceClient client,
+            GlobalOptions options) {
         Set<String> warnings = new LinkedHashSet<>();
-        Plan plan = new Plan(client, root, warnings::add);
+        Plan plan = new Plan(client, root, template, marks, warnings::add);
+        Secrets secrets = new Secrets(options.environment());
         // First, because a quota gives new queues their limits, and may make room for them.
         root.member("accounts").members().forEach(new QuotaPlanner(plan, client.accounts())::add);
         new QueuePlanner(plan, client.queues()).addAll(root.member("queues"));
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
-        new FirehosePlanner(plan, client.firehose(), root.member("schemas")).addAll(root.member("firehose"));
-        new TopicPlanner(plan, client.topics()).addAll(root.member("topics"));
-        Secrets secrets = new Secrets(System.getenv());
+        new FirehosePlanner(plan, client.firehose(), root.member("schemas"), secrets).addAll(root.member("firehose"));
+        new TopicPlanner(plan, client.topics(), secrets).addAll(root.member("topics"));
         new KeyPlanner(plan, client.keys(), secrets).addAll(root.member("keys"));
         new PipePlanner(plan, client.pipes(), secrets).addAll(root);
         warnings.forEach(warning -> options.err().println("warning: " + warning));
+        return plan;
+    }
 
+    private static void make(Plan plan, Output out, boolean dryRun) {
         for (Plan.Change change : plan.changes()) {
             if (!dryRun) {
                 make(change);
             }
-            out.print(
-                    () -> Fields.of("change", change.description(), "made", !dryRun),
-                    () -> (dryRun ? "would " : "") + change.description());
+            if (change.shown()) {
+                out.print(
+                        () -> Fields.of("change", change.description(), "made", !dryRun),
+                        () -> (dryRun ? "would " : "") + change.description());
+            }
         }
-        if (plan.changes().isEmpty() && !out.json()) {
+        if (plan.changes().stream().noneMatch(Plan.Change::shown) && !out.json()) {
             out.text("nothing to change");
         }
     }

@@ -6,9 +6,36 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the secret of an access key or a pipe: from {@code secretFile}, or from {@code secret} with its variables. */
+/** Reads the secrets of a file: from {@code secretFile}, or from a value with its variables. */
 record Secrets(Map<String, String> environment) {
+    /** Begins the variables that an export has in place of secrets. They may be unset where the cluster has those. */
+    static final String EXPORTED = "EXPORTED_";
+
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
+    private static final Pattern EXPORTED_VARIABLE = Pattern.compile("\\$\\{(" + EXPORTED + "\\w+)}");
+
+    /** Whether a resource keeps the secret that it has, because the file only stands for it. */
+    boolean isKept(YamlValue secret, boolean resourceExists) {
+        Matcher variable =
+                EXPORTED_VARIABLE.matcher(secret.ifGiven(YamlValue::text).orElse(""));
+        if (!variable.matches()
+                || !environment.getOrDefault(variable.group(1), "").isEmpty()) {
+            return false;
+        }
+        secret.require(
+                resourceExists,
+                "the variable " + variable.group(1) + " is not set; set it to the key that the exported resource had,"
+                        + " or remove this line if nothing checks that");
+        return true;
+    }
+
+    /** A password that is not given reads as in the cluster's listings. */
+    String inUrl(YamlValue url) {
+        return EXPORTED_VARIABLE.matcher(url.text()).replaceAll(variable -> {
+            String text = environment.getOrDefault(variable.group(1), "");
+            return Matcher.quoteReplacement(text.isEmpty() ? "****" : text);
+        });
+    }
 
     static boolean isGiven(YamlValue owner) {
         return owner.member("secret").isGiven() || owner.member("secretFile").isGiven();

@@ -17,7 +17,7 @@ record StreamPlanner(Plan plan, StreamClient streams) {
         stream.allowOnly(Stream.concat(Stream.of("shards", "tags", "pipes"), StreamSettings.TABLE.keys().stream())
                 .toArray(String[]::new));
         String name = stream.name();
-        Map<String, String> tags = plan.tags(stream);
+        Map<String, String> tags = plan.tags(stream, "stream");
         Optional<StreamInfo> existing =
                 Optional.of(name).filter(plan.streams()::exists).map(streams::describe);
         int before = existing.map(StreamInfo::shards).orElse(1);
@@ -28,7 +28,7 @@ record StreamPlanner(Plan plan, StreamClient streams) {
         if (existing.isEmpty()) {
             plan.add(stream, "create stream " + name, () -> streams.createStream(name, shards, tags));
         } else {
-            plan.addTags(stream, "stream " + name, () -> streams.tags(name), missing -> streams.tag(name, missing));
+            plan.addTags(stream, "stream", () -> streams.tags(name), missing -> streams.tag(name, missing));
         }
         StreamSettings defaults = StreamSettings.defaults(streams, name);
         StreamSettings current =

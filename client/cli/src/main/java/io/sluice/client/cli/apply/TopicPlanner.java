@@ -7,11 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Plans the section {@code topics}, with the subscriptions. */
-record TopicPlanner(Plan plan, TopicClient topics) {
+record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
     private static final String FILTER = "FilterPolicy";
     private static final String SCOPE = "FilterPolicyScope";
+
+    /** As on AWS, a template resets these by leaving them out. Otherwise a filter that is gone would drop messages. */
+    private static final Map<String, String> DEFAULTS =
+            Map.of(FILTER, "", SCOPE, "MessageAttributes", "RawMessageDelivery", "false");
 
     /** What identifies a subscription within its topic. */
     private record Target(String protocol, String endpoint) {}
@@ -24,20 +29,24 @@ record TopicPlanner(Plan plan, TopicClient topics) {
     private void add(YamlValue topic, boolean exists) {
         topic.allowOnly("attributes", "tags", "subscriptions");
         String name = topic.name();
-        Map<String, String> tags = plan.tags(topic);
+        Map<String, String> tags = plan.tags(topic, "topic");
+        Map<String, String> current = exists
+                ? topics.describe(name).attributes()
+                : plan.grants("topic", name).generated().isEmpty() ? Map.of() : Export.ofNewTopic(plan.client(), name);
         Attributes attributes = new Attributes(
                 plan,
                 topic,
                 Plan.implied(name, "FifoTopic"),
+                policy -> plan.grants("topic", name).joinedWith(policy, current.getOrDefault(Attributes.POLICY, "")),
                 given -> plan.client().definitions().checkTopic(name, given, tags));
         Map<Target, String> arns = new HashMap<>();
         if (exists) {
             plan.warnOfUnnamed(topic, Export.ofTopic(plan.client(), name), attributes);
             attributes
-                    .missingFrom(topics.describe(name).attributes())
+                    .missingFrom(current)
                     .forEach((key, value) -> plan.add(
                             topic, "change topic " + name + ": " + key, () -> topics.setAttribute(name, key, value)));
-            plan.addTags(topic, "topic " + name, () -> topics.tags(name), missing -> topics.tag(name, missing));
+            plan.addTags(topic, "topic", () -> topics.tags(name), missing -> topics.tag(name, missing));
             topics.subscriptions(name).forEach(one -> arns.put(new Target(one.protocol(), one.endpoint()), one.arn()));
         } else {
             plan.add(topic, "create topic " + name, () -> topics.createTopic(name, attributes.wanted(), tags));
@@ -57,29 +66,53 @@ record TopicPlanner(Plan plan, TopicClient topics) {
                 plan,
                 subscription,
                 Map.of(),
+                policy -> policy,
                 given -> plan.client().definitions().checkSubscription(topic, target.protocol, target.endpoint, given));
         Target listed = new Target(target.protocol, attributes.identifier());
         String shown = (listed.endpoint.startsWith("arn:") ? target.endpoint : listed.endpoint) + " to " + topic;
         String arn = arns.get(listed);
         if (arn == null) {
-            subscription.require(!target.endpoint.contains(":****@"), "replace **** by the password");
+            subscription.require(
+                    !target.endpoint.contains(":****@"),
+                    "needs its password, in its URL or in the variable that stands there");
             plan.add(
                     subscription,
                     "subscribe " + shown,
                     () -> topics.subscribe(topic, target.protocol, target.endpoint, attributes.wanted()));
         } else {
-            if (listed.endpoint.contains(":****@") && !listed.endpoint.equals(target.endpoint)) {
-                plan.warn(subscription, "exists, and its password cannot be compared; unsubscribe first to change it");
-            }
             Map<String, String> current = topics.subscriptionAttributes(arn);
-            plan.warnOfUnnamed(subscription, Export.ofSubscription(current), attributes);
-            changes(attributes, current)
-                    .forEach((key, value) -> plan.add(
-                            subscription,
-                            "change subscription of " + shown + ": " + key,
-                            () -> topics.setSubscriptionAttribute(arn, key, value)));
+            Map<String, String> kept = Export.ofSubscription(current);
+            Map<String, String> changes = changes(attributes, current);
+            if (plan.isOfTemplate()) {
+                new TreeMap<>(DEFAULTS).forEach((key, value) -> {
+                    if (!attributes.wanted().containsKey(key)
+                            && !current.getOrDefault(key, value).equals(value)) {
+                        changes.put(key, value);
+                        kept.remove(key);
+                    }
+                });
+            }
+            plan.warnOfUnnamed(subscription, kept, attributes);
+            changes.forEach((key, value) -> plan.add(
+                    subscription,
+                    "change subscription of " + shown + ": " + key,
+                    () -> topics.setSubscriptionAttribute(arn, key, value)));
+            if (listed.endpoint.contains(":****@") && !listed.endpoint.equals(target.endpoint)) {
+                plan.addUnshown(
+                        subscription, "subscribe " + shown, () -> subscribeAgain(subscription, topic, target, arn));
+            }
         }
         return listed;
+    }
+
+    /** A password cannot be read, but with the same one Subscribe returns the subscription that exists. */
+    private void subscribeAgain(YamlValue place, String topic, Target target, String arn) {
+        Map<String, String> settings = Export.ofSubscription(topics.subscriptionAttributes(arn));
+        place.require(
+                topics.subscribe(topic, target.protocol, target.endpoint, settings)
+                        .equals(arn),
+                "was subscribed with another password, and now is with both; once the new subscription is confirmed,"
+                        + " run: sluice topic unsubscribe " + arn);
     }
 
     /** Each is set alone, so those come first that permit others: a nested filter needs its scope. */
@@ -109,20 +142,28 @@ record TopicPlanner(Plan plan, TopicClient topics) {
         YamlValue endpoint = subscription.member("endpoint");
         Target target = new Target(
                 subscription.member("protocol").text(),
-                endpoint.text().startsWith("arn:") ? plan.localized(endpoint.text()) : endpoint.text());
-        if (target.protocol.matches("sqs|kinesis")) {
-            Plan.Names names = target.protocol.equals("sqs") ? plan.queues() : plan.streams();
-            String name = Plan.nameOf(target.endpoint);
-            if (!target.endpoint.startsWith("arn:")) {
-                names.requireKnown(endpoint, target.endpoint);
-            } else if (plan.home().foreignArn(target.endpoint).isPresent()) {
-                plan.warn(
-                        endpoint,
-                        "belongs to another account than " + plan.home().account() + ", and is not checked");
-            } else if (!names.declared().contains(name) && !names.exists(name)) {
-                plan.warn(endpoint, "there is no " + names.kind() + " " + name + ", so its messages will be dropped");
-            }
+                endpoint.text().startsWith("arn:") ? plan.localized(endpoint.text()) : secrets.inUrl(endpoint));
+        Plan.Names names = Map.of("sqs", plan.queues(), "kinesis", plan.streams(), "firehose", plan.deliveryStreams())
+                .get(target.protocol);
+        if (names != null) {
+            requireKnown(names, endpoint, target.endpoint);
         }
         return target;
+    }
+
+    /** A topic drops the messages for a subscriber that does not exist. What the key may not see cannot be checked. */
+    private void requireKnown(Plan.Names names, YamlValue place, String endpoint) {
+        String name = Plan.nameOf(endpoint);
+        if (!endpoint.startsWith("arn:")) {
+            names.requireKnown(place, endpoint);
+        } else if (plan.home().foreignArn(endpoint).isPresent()) {
+            plan.warn(place, "belongs to another account than " + plan.home().account() + ", and is not checked");
+        } else if (names.declared().contains(name)
+                || names.exists(name)
+                || names.existing().get().whole()) {
+            names.requireKnown(place, name);
+        } else {
+            plan.warn(place, "is missing or outside this key's scope, and is not checked");
+        }
     }
 }

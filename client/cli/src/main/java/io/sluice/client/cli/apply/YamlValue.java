@@ -7,7 +7,7 @@ import io.sluice.client.cli.setting.SettingTable;
 import io.sluice.client.cli.setting.SettingType;
 import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
-import io.sluice.client.file.SavedText;
+import io.sluice.client.cli.template.YamlNumbers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -39,8 +38,6 @@ import org.yaml.snakeyaml.nodes.Tag;
  * @param node null if the file does not have it
  */
 record YamlValue(Path file, int line, String name, @Nullable Node node) {
-    private static final Pattern JSON_LITERAL =
-            Pattern.compile("true|false|null|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
     private static final int JSON_CHARS_MAX = 256 * 1024;
     private static final int JSON_DEPTH_MAX = 50;
     private static final int ALIASES_MAX = 10_000;
@@ -62,13 +59,13 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         LITERAL
     }
 
-    static YamlValue read(Path file) throws IOException {
+    static YamlValue parse(Path file, String text) throws IOException {
         LoaderOptions options = new LoaderOptions();
         options.setMergeOnCompose(true);
         options.setMaxAliasesForCollections(ALIASES_MAX);
         try {
             YamlValue root = new YamlValue(file, 1, "the file", null);
-            for (Node node : new Yaml(options).composeAll(new StringReader(JsonText.asYaml(SavedText.read(file))))) {
+            for (Node node : new Yaml(options).composeAll(new StringReader(JsonText.asYaml(text)))) {
                 YamlValue document = root.child(node);
                 if (document.isGiven()) {
                     document.require(!root.isGiven(), "has a second document; join them, or apply each alone");
@@ -221,9 +218,9 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         } else if (scalars != Scalars.LITERAL && scalar.getTag().equals(Tag.BOOL)) {
             meant = text.toLowerCase(Locale.ROOT);
         }
-        return JSON_LITERAL.matcher(meant).matches()
+        return meant.matches("true|false|null")
                 ? meant
-                : TextNode.valueOf(text).toString();
+                : YamlNumbers.asJson(scalar).orElse(TextNode.valueOf(text).toString());
     }
 
     private YamlValue child(Node inner) {

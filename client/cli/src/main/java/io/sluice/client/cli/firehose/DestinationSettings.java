@@ -221,11 +221,10 @@ public final class DestinationSettings {
         return IN_FILES.differences(this, defaults(name, http));
     }
 
-    /** Whether it may have settings that take effect and have no key. An endpoint's access key is never shown. */
+    /** Whether its records are split or converted by settings that have no key. */
     public boolean hasOtherSettings() {
         FormatConversion conversion = bucket().getDataFormatConversionConfiguration();
-        return http
-                || parameter(SPLIT_TYPE).equals("DELIMITED")
+        return parameter(SPLIT_TYPE).equals("DELIMITED")
                 || conversion.hasInputFormatConfiguration()
                 || conversion.hasOutputFormatConfiguration();
     }

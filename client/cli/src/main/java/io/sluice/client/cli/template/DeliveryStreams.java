@@ -21,7 +21,7 @@ record DeliveryStreams(Resources resources) {
                 ? Optional.of("its destination is no bucket or HTTP endpoint")
                 : obstacle(properties, found.get());
         if (obstacle.isPresent()) {
-            resources.note(resource, "skipped, because " + obstacle.get());
+            resources.omit(resource, obstacle.get());
             resources.skippedDeliveryStreams.add(resources.stack.nameOf(resource, Kind.DELIVERY_STREAM));
             return false;
         }
@@ -33,13 +33,23 @@ record DeliveryStreams(Resources resources) {
             added.set("stream", stream, resources.nameIn(Kind.STREAM, stream)).set("from", stream, "latest");
         }
         addDestination(added, found.orElseThrow());
-        if (found.orElseThrow().member("EndpointConfiguration").has("AccessKey")) {
-            resources.note(
-                    resource,
-                    "needs its key: sluice firehose set " + resources.stack.nameOf(resource, Kind.DELIVERY_STREAM)
-                            + " --access-key @FILE");
+        addAccessKey(added, found.orElseThrow(), resources.stack.nameOf(resource, Kind.DELIVERY_STREAM));
+        Value backup = found.orElseThrow().member("S3BackupMode");
+        if (backup.textOr("").equals("Enabled")) {
+            resources.omit(backup, "Sluice writes no second copy of the records");
         }
         return true;
+    }
+
+    private void addAccessKey(Draft added, Value destination, String name) {
+        Value key = destination.member("EndpointConfiguration").member("AccessKey");
+        if (isEnabled(destination.member("SecretsManagerConfiguration"), false)
+                || Stack.ifResolved(() -> added.copy("accessKey", key)).isEmpty()) {
+            resources.omit(
+                    key,
+                    "cannot be resolved; give it as a parameter, or afterwards by: sluice firehose set " + name
+                            + " --access-key @FILE");
+        }
     }
 
     private static Optional<String> obstacle(Value properties, Value destination) {

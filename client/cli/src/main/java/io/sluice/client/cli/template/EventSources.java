@@ -9,12 +9,18 @@ import java.util.List;
 /** Translates the queues and streams that invoke a function into pipes with a handler. */
 record EventSources(Resources resources, Functions functions) {
     private static final int BATCH_MAX = 1_000;
+    private static final int ATTEMPTS_MAX = 10_000;
+
+    /** A pipe's pause between the attempts of a record grows to this length within the first few. */
+    private static final int RETRY_PAUSE_SECONDS = 30;
+
+    private static final int EARLY_ATTEMPTS = 6;
 
     /** An {@code AWS::Lambda::EventSourceMapping}. Returns false if it is skipped. */
     boolean addMapping(Value resource) {
         Value properties = resource.member("Properties");
         Value source = properties.member("EventSourceArn");
-        String service = serviceOf(source);
+        String service = resources.stack.serviceOf(source);
         if (!service.matches("sqs|kinesis")) {
             resources.note(
                     resource, "skipped, because its source is no queue or stream, or comes from a skipped resource");
@@ -24,22 +30,10 @@ record EventSources(Resources resources, Functions functions) {
         return add(resource, resource.name(), function, service.equals("sqs") ? Kind.QUEUE : Kind.STREAM, source);
     }
 
-    /** Evaluates a copy, so that no made-up ARN of a skipped resource stays in the value. */
-    private String serviceOf(Value arn) {
-        return resources
-                .stack
-                .withPlaceholders(() -> arn.replacedBy(arn.unevaluated()).textOr(""))
-                .replaceFirst("arn:[^:]*:(\\w*):.*", "$1");
-    }
-
     /** The properties of SAM's events have the same names. Returns false if it is skipped. */
     boolean add(Value declared, String name, Functions.Target function, Kind kind, Value source) {
         Value properties = declared.member("Properties");
-        if (!properties.member("Enabled").flagOr(true)) {
-            resources.note(declared, "skipped, because it is not enabled; pause or delete a pipe that it already has");
-            return false;
-        }
-        if (!functions.isCallable(function, declared)) {
+        if (!functions.isCalled(function, declared, name, kind, source)) {
             return false;
         }
         int concurrencyMax =
@@ -51,7 +45,11 @@ record EventSources(Resources resources, Functions functions) {
         var unused = properties.member("FunctionResponseTypes").elements();
         if (kind == Kind.STREAM) {
             addStart(pipe, properties);
-            addRetries(pipe, properties);
+            addRetries(pipe, name, properties);
+            Value window = properties.member("TumblingWindowInSeconds");
+            if (window.numberOr(0) > 0) {
+                resources.omit(window, "a pipe passes no state from one call to the next");
+            }
         }
         return true;
     }
@@ -102,22 +100,24 @@ record EventSources(Resources resources, Functions functions) {
                 .toString();
     }
 
-    /** A pipe drops no record, so it can limit the attempts only with a queue for those that fail. */
-    private void addRetries(Draft pipe, Value properties) {
-        Value retries = properties.member("MaximumRetryAttempts");
-        if (retries.numberOr(-1) < 0) {
+    /** Where Lambda would give a record up, a pipe puts it into a queue. It counts attempts, and not their time. */
+    private void addRetries(Draft pipe, String name, Value properties) {
+        int retries = properties.member("MaximumRetryAttempts").numberOr(-1);
+        int ageSeconds = properties.member("MaximumRecordAgeInSeconds").numberOr(-1);
+        if (retries < 0 && ageSeconds < 0) {
             return;
         }
+        int attempts = Math.min(
+                retries < 0 ? ATTEMPTS_MAX : retries + 1,
+                ageSeconds < 0 ? ATTEMPTS_MAX : EARLY_ATTEMPTS + ageSeconds / RETRY_PAUSE_SECONDS);
         Value onFailure = properties.member("DestinationConfig").member("OnFailure");
         Value destination = onFailure.member("Destination");
-        if (!serviceOf(destination).equals("sqs")) {
-            resources.note(retries, "skipped, because OnFailure names no queue; a record is tried until it expires");
-            return;
-        }
         var unusedType = onFailure.member("Type").isGiven();
-        var unusedQueue = resources.find(Kind.QUEUE, destination);
-        pipe.set("maxAttempts", retries, Math.min(10_000, retries.numberOr(0) + 1))
-                .set("deadLetterQueue", destination, resources.nameIn(Kind.QUEUE, destination));
-        resources.note(destination, "gets the failed records themselves, and not Lambda's description of their batch");
+        pipe.set("maxAttempts", properties, Math.min(ATTEMPTS_MAX, attempts))
+                .set("deadLetterQueue", destination, resources.queueForFailures(destination, name, false));
+        if (resources.stack.serviceOf(destination).equals("sqs")) {
+            resources.note(
+                    destination, "gets the failed records themselves, and not Lambda's description of their batch");
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.sluice.client.cli.template;
 
-import io.sluice.client.cli.support.CommandFailure;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,17 +59,48 @@ final class Functions {
                 .filter(Value::isGiven);
     }
 
-    /** Notes the event source as skipped if it is false. */
-    boolean isCallable(Target function, Value source) {
-        if (url(function).isEmpty()) {
-            resources.note(source, "skipped, because its function has no URL; give --function " + function.id + "=URL");
-            return false;
+    /** The settings for calls that nobody waits for, such as those of a topic. */
+    Optional<Value> invokeConfig(Target function) {
+        return setting(function, "EventInvokeConfig")
+                .or(() -> stack.resources().members().stream()
+                        .filter(resource -> Stack.typeOf(resource).equals("AWS::Lambda::EventInvokeConfig"))
+                        .filter(resource -> Stack.ifResolved(() -> stack.isEnabled(resource)
+                                        && find(resource.member("Properties").member("FunctionName"))
+                                                .equals(function))
+                                .orElse(false))
+                        .findFirst()
+                        .map(resource -> {
+                            resources.taken.add(resource);
+                            return resource.member("Properties");
+                        }));
+    }
+
+    /**
+     * Whether a queue or a stream gets a pipe that calls the function. If not, its messages wait, and a note says so.
+     *
+     * @param name as for {@link #addPipe}
+     */
+    boolean isCalled(Target function, Value declared, String name, Kind kind, Value source) {
+        // Without a URL, the function's own settings need not be resolved.
+        boolean off = !declared.member("Properties").member("Enabled").flagOr(true)
+                || (hasUrl(function) && reservedConcurrency(function) == 0);
+        if (off) {
+            Stack.ifResolved(() -> Resources.resource(kind, resources.nameIn(kind, source)))
+                    .ifPresent(resource -> resources.switchedOff.put(resource, pipeName(name)));
+            resources.note(declared, "gets no pipe, because the template switches its function off");
+        } else if (!hasUrl(function)) {
+            resources.note(
+                    declared, "gets no pipe, because its function has no URL; give --function " + function.id + "=URL");
         }
-        if (reservedConcurrency(function) == 0) {
-            resources.note(source, "skipped, because ReservedConcurrentExecutions switches its function off");
-            return false;
-        }
-        return true;
+        return !off && hasUrl(function);
+    }
+
+    boolean hasUrl(Target function) {
+        return url(function).isPresent();
+    }
+
+    private String pipeName(String name) {
+        return Kind.STREAM.generateName(stack.name + "-" + name, false);
     }
 
     private int reservedConcurrency(Target function) {
@@ -91,7 +121,7 @@ final class Functions {
         int timeout =
                 setting(function, "Timeout").map(value -> value.numberOr(0)).orElse(0) + TIMEOUT_MARGIN_SECONDS;
         return from.section("pipes", source)
-                .section(Kind.STREAM.generateName(stack.name + "-" + name, false), source)
+                .section(pipeName(name), source)
                 .set("url", source, url)
                 .set("format", source, "lambda")
                 .set(
@@ -137,11 +167,8 @@ final class Functions {
 
     /** A function whose own name cannot be resolved is not the one that a resolved name refers to. */
     private boolean hasName(Value resource, String name) {
-        try {
-            return stack.isEnabled(resource)
-                    && stack.nameOf(resource, Kind.FUNCTION).equals(name);
-        } catch (CommandFailure | Unavailable unresolved) {
-            return false;
-        }
+        return Stack.ifResolved(() -> stack.isEnabled(resource)
+                        && stack.nameOf(resource, Kind.FUNCTION).equals(name))
+                .orElse(false);
     }
 }

@@ -25,8 +25,13 @@ final class Messaging {
             "RedrivePolicy",
             "VisibilityTimeout");
 
-    private static final List<String> TOPIC_ATTRIBUTES =
-            List.of("ArchivePolicy", "DisplayName", "FifoThroughputScope", "SignatureVersion", "TracingConfig");
+    private static final List<String> TOPIC_ATTRIBUTES = List.of(
+            "ArchivePolicy",
+            "DisplayName",
+            "FifoThroughputScope",
+            "MaximumMessageSize",
+            "SignatureVersion",
+            "TracingConfig");
 
     /** As many as Kinesis gives such a stream. */
     private static final int ON_DEMAND_SHARDS = 4;

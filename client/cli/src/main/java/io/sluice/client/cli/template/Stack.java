@@ -1,6 +1,7 @@
 package io.sluice.client.cli.template;
 
 import com.google.common.base.Splitter;
+import io.sluice.client.cli.support.CommandFailure;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +33,8 @@ final class Stack implements Intrinsics.Scope {
     private Consumer<String> references = resource -> {};
     private boolean takesPlaceholders;
 
-    Stack(Path file, Node document, TemplateOptions options, String account, String region) {
-        this.name = options.stackOf(file);
+    Stack(Path file, Node document, TemplateOptions options, String name, String account, String region) {
+        this.name = name;
         this.account = account;
         this.region = region;
         this.root = new Value(
@@ -53,6 +54,21 @@ final class Stack implements Intrinsics.Scope {
     boolean isEnabled(Value declared) {
         Value condition = declared.member("Condition");
         return !condition.isGiven() || condition(condition, condition.text());
+    }
+
+    /** For a value that nothing needs if it cannot be resolved. */
+    static <T> Optional<T> ifResolved(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (CommandFailure | Unavailable unresolved) {
+            return Optional.empty();
+        }
+    }
+
+    /** The service in an ARN. Evaluates a copy, so that no made-up ARN of a skipped resource stays in the value. */
+    String serviceOf(Value arn) {
+        return withPlaceholders(() -> arn.replacedBy(arn.unevaluated()).textOr(""))
+                .replaceFirst("arn:[^:]*:(\\w*):.*", "$1");
     }
 
     /** Tells the listener of each resource that values refer to from now on. */

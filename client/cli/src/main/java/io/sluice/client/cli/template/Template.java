@@ -31,6 +31,11 @@ public final class Template {
     private static final String TRANSFORMS =
             "AWS::(Serverless-.*|LanguageExtensions|SecretsManager-.*|CodeDeployBlueGreen)";
 
+    /** Of queues, topics, subscriptions and streams. No message depends on them, or they have no effect on AWS. */
+    private static final String HARMLESS_PROPERTIES = "Tags\\..*|(Subscription\\.)?(Region|SubscriptionRoleArn"
+            + "|FilterPolicyScope|RawMessageDelivery|DeliveryPolicy)|DeliveryStatusLogging|DataProtectionPolicy"
+            + "|StreamEncryption|DesiredShardLevelMetrics|WarmThroughputMiBps";
+
     private final Stack stack;
     private final Resources resources;
     private final Messaging messaging;
@@ -62,9 +67,9 @@ public final class Template {
 
     /** Throws {@link CommandFailure} with the line of what cannot be resolved. */
     public static Translation translate(
-            Path file, Node document, TemplateOptions options, String account, String region) {
+            Path file, Node document, TemplateOptions options, String stack, String account, String region) {
         try {
-            return new Template(new Stack(file, document, options, account, region), options).translate();
+            return new Template(new Stack(file, document, options, stack, account, region), options).translate();
         } catch (Unavailable e) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(e.getMessage()));
         }
@@ -86,6 +91,7 @@ public final class Template {
         all.forEach(resource -> translate(resource, this::deliveryStream));
         all.forEach(resource -> translate(resource, this::connection));
         stack.onReference(any -> {});
+        all.forEach(new Connectors(resources)::add);
         Set<String> checked = new HashSet<>();
         references.keySet().forEach(id -> requireNoCycle(id, new ArrayList<>(), checked));
         all.forEach(this::noteSkipped);
@@ -98,7 +104,18 @@ public final class Template {
         Map<String, String> outputs = outputs();
         stack.parameters.checkGiven();
         functions.checkGiven();
-        return new Translation(resources.file.node(), resources.notes, resources.generatedNames, outputs);
+        return new Translation(
+                stack.name,
+                Stack.ifResolved(() -> stack.root.member("Description").textOr(""))
+                        .orElse(""),
+                resources.file.node(),
+                resources.declared,
+                resources.grants,
+                resources.switchedOff,
+                resources.notes,
+                resources.omissions,
+                resources.generatedNames,
+                outputs);
     }
 
     /** @param steps gives the step for a type, which returns false if it has noted its resource as skipped */
@@ -172,12 +189,13 @@ public final class Template {
             String type = event.member("Type").text();
             String name = resource.name() + event.name();
             Value properties = event.member("Properties");
-            var unused = switch (type) {
-                case "SQS" -> sources.add(event, name, function, Kind.QUEUE, properties.member("Queue"));
-                case "Kinesis" -> sources.add(event, name, function, Kind.STREAM, properties.member("Stream"));
-                case "SNS" -> subscriptions.addEvent(event, function);
-                default -> false;
-            };
+            if (type.equals("SNS")) {
+                subscriptions.addEvent(event, function);
+            } else if (type.equals("SQS")) {
+                var unused = sources.add(event, name, function, Kind.QUEUE, properties.member("Queue"));
+            } else if (type.equals("Kinesis")) {
+                var unused = sources.add(event, name, function, Kind.STREAM, properties.member("Stream"));
+            }
         }
     }
 
@@ -193,9 +211,18 @@ public final class Template {
     private void noteSkipped(Value resource) {
         String type = Stack.typeOf(resource);
         if (translated.contains(resource)) {
-            Stream<String> beside = Stream.of("Connectors").filter(resource::has);
-            noteUnread(resource, Stream.concat(resource.member("Properties").unread(), beside));
-        } else if (!explained.contains(resource)) {
+            Predicate<String> harmful =
+                    path -> type.matches("AWS::(SQS|SNS|Kinesis)::.*") && !path.matches(HARMLESS_PROPERTIES);
+            List<String> unread = resource.member("Properties").unread().toList();
+            unread.stream()
+                    .filter(harmful)
+                    .forEach(path -> resources.omit(resource, "Sluice lacks the property " + path));
+            Stream<String> beside =
+                    Stream.of("Connectors").filter(key -> resource.has(key) && !type.endsWith("::Topic"));
+            noteUnread(resource, Stream.concat(unread.stream().filter(harmful.negate()), beside));
+        } else if (type.equals("AWS::Kinesis::ResourcePolicy") && stack.isEnabled(resource)) {
+            resources.omit(resource, "a template cannot set the policy of a stream; use PutResourcePolicy");
+        } else if (!explained.contains(resource) && !resources.taken.contains(resource)) {
             boolean known = declaration(type)
                     .or(() -> deliveryStream(type))
                     .or(() -> connection(type))

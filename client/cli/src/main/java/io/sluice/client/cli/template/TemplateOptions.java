@@ -5,6 +5,7 @@ import io.sluice.client.cli.support.ExitCode;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -13,8 +14,8 @@ public final class TemplateOptions {
     @Option(
             names = "--stack",
             paramLabel = "NAME",
-            description = "Begins the generated names of a template (default: the name of its file, or for"
-                    + " template.yaml that of its folder).")
+            description = "Owns the resources of a template, and begins their generated names (default: the name of its"
+                    + " file, or for template.yaml that of its folder).")
     @Nullable
     String stack;
 
@@ -43,15 +44,32 @@ public final class TemplateOptions {
             description = "Calls at a time for each event source, unless the template allows fewer (default: 1).")
     int concurrency = 1;
 
+    @Option(names = "--partial", description = "Apply a template without the parts that Sluice refuses.")
+    boolean partial;
+
+    public boolean allowsOmissions() {
+        return partial;
+    }
+
+    public boolean namesStack() {
+        return stack != null;
+    }
+
+    /** The same for the same parameters, in any order. */
+    public String parametersAsText() {
+        return new TreeMap<>(parameters).toString();
+    }
+
     public boolean isAnyGiven() {
         return stack != null
+                || partial
                 || lambdaEndpoint != null
                 || concurrency != 1
                 || !parameters.isEmpty()
                 || !functions.isEmpty();
     }
 
-    String stackOf(Path file) {
+    public String stackOf(Path file) {
         if (stack != null) {
             if (!stack.matches("[A-Za-z0-9][\\w-]{0,127}")) {
                 throw new CommandFailure(

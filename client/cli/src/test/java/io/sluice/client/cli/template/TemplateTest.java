@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -244,6 +245,137 @@ final class TemplateTest {
                 """.formatted(deserializer, parquet));
 
         assertThat(file(result).path("firehose").has("shop-D")).isEqualTo(taken);
+        assertThat(result.omissions()).hasSize(taken ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {a: [1e-7, 1E+2, 1.0, -0.50, .5, 5.]}          | [1E-7,1E+2,1.0,-0.50,0.5,5]
+            {a: [123456789012345678901234567890123456789]} | [123456789012345678901234567890123456789]
+            {a: [0777, +4917, 2027-01-06, 12:30, '1e3']}   | ["0777","+4917","2027-01-06","12:30","1e3"]
+            {a: [no, 'no', null]}                          | [false,"no",null]
+            '{"a": [1.0, 100.0, 1e-7]}'                    | [1.0,100.0,1E-7]
+            """)
+    void scalarsKeepTheirTypeAndValue(String policy, String values) {
+        Translation result = translate("""
+                Resources:
+                  S:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: t, Protocol: email, Endpoint: a@example.com, FilterPolicy: %s}
+                """.formatted(policy));
+
+        assertThat(file(result).findValue("FilterPolicy").asText()).isEqualTo("{\"a\":" + values + "}");
+    }
+
+    @Test
+    void aSubscribedFunctionWithoutAUrlMissesNoMessage() {
+        JsonNode file = file(translate("""
+                Resources:
+                  F: {Type: 'AWS::Serverless::Function', Properties: {Events: {E: {Type: SNS, Properties: {Topic: t}}}}}
+                """));
+
+        assertThat(file.at("/topics/t/subscriptions/0/queue").asText()).isEqualTo("shop-F-t");
+        assertThat(file.findValues("url")).isEmpty();
+        assertThat(translate(DEFINITIONS + """
+                        Resources:
+                          S: {Type: 'AWS::SNS::Subscription', Properties: {TopicArn: !Ref Missing, Protocol: lambda, Endpoint: f}}
+                        """).notes())
+                .anyMatch(note -> note.contains("its topic cannot be resolved"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            DeadLetterQueue: {Type: SQS, TargetArn: 'arn:aws:sqs:eu-west-1:111122223333:dead'}   | dead
+            DeadLetterQueue: {Type: SNS, TargetArn: 'arn:aws:sns:eu-west-1:111122223333:alerts'} | shop-F-t-failed
+            EventInvokeConfig: {DestinationConfig: {OnFailure: {Type: SQS}}}                     | shop-F-t-failed
+            EventInvokeConfig: {DestinationConfig: {OnFailure: {Destination: !GetAtt Q.Arn}}}    | shop-Q
+            """)
+    void theFailedEventsOfATopicAreKept(String setting, String queue) {
+        JsonNode file = file(translate("""
+                Resources:
+                  Q: {Type: 'AWS::SQS::Queue'}
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {%s, Events: {E: {Type: SNS, Properties: {Topic: t}}}}
+                """.formatted(setting), "--lambda-endpoint=http://sam"));
+
+        assertThat(file.at("/queues/shop-F-t/attributes/RedrivePolicy").asText())
+                .contains('"' + queue + '"');
+        assertThat(file.path("queues").has(queue)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MaximumRetryAttempts: 2, 3", "MaximumRecordAgeInSeconds: 600, 26"})
+    void aRecordThatLambdaWouldGiveUpIsKeptAndBlocksNoShard(String limit, int attempts) {
+        JsonNode pipe = file(translate("""
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {E: {Type: Kinesis, Properties: {Stream: s, %s}}}}
+                """.formatted(limit), "--lambda-endpoint=http://sam"))
+                .at("/streams/s/pipes/shop-FE");
+
+        assertThat(pipe.path("maxAttempts").asInt()).isEqualTo(attempts);
+        assertThat(pipe.path("deadLetterQueue").asText()).isEqualTo("shop-FE-failed");
+    }
+
+    @Test
+    void eventsAndConnectorsGetTheStatementsThatSamGenerates() {
+        Translation result = translate("""
+                Conditions: {Never: !Equals [1, 2]}
+                Resources:
+                  Q: {Type: 'AWS::SQS::Queue'}
+                  T:
+                    Type: AWS::SNS::Topic
+                    Connectors:
+                      On: {Properties: {Destination: [{Id: Q}, {Id: F}], Permissions: [Write]}}
+                      Off: {Condition: Never, Properties: {Destination: {Id: Q}, Permissions: [Write]}}
+                  Rule: {Type: 'AWS::Events::Rule', Connectors: {C: {Properties: {Destination: {Id: T}}}}}
+                  Far:
+                    Type: AWS::Serverless::Connector
+                    Properties:
+                      Source: {Type: 'AWS::SNS::Topic', Arn: 'arn:aws:sns:us-west-2:999999999999:far'}
+                      Destination: {Type: 'AWS::SQS::Queue', Arn: !GetAtt Q.Arn, QueueUrl: !Ref Q}
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {E: {Type: SNS, Properties: {Topic: !Ref T, SqsSubscription: true}}}}
+                """);
+
+        assertThat(result.grants().values())
+                .map(statement -> Stream.of("/Principal", "/Action", "/Resource", "/Condition/ArnEquals/aws:SourceArn")
+                        .map(path -> statement.at(path).toString())
+                        .collect(Collectors.joining(" "))
+                        .replaceAll("[\"{}]|arn:aws:|eu-west-1:|111122223333:|.amazonaws.com", ""))
+                .containsExactly(
+                        "* sqs:SendMessage sqs:shop-FEQueue sns:shop-T",
+                        "Service:sns sqs:SendMessage sqs:shop-Q sns:shop-T",
+                        "Service:events sns:Publish sns:shop-T events:rule/shop-Rule",
+                        "Service:sns sqs:SendMessage sqs:shop-Q sns:999999999999:far");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            AWS::SQS::Queue              | RedrivePolcy: {}                  | 1
+            AWS::SNS::Topic              | DeliveryStatusLogging: []         | 0
+            AWS::Kinesis::ResourcePolicy | ResourceArn: a                    | 1
+            AWS::DynamoDB::Table         | TableName: t                      | 0
+            $firehose                    | $http {Url: u, AccessKey: k}}     | 0
+            $firehose                    | $http {Url: u, AccessKey: $ssm}}  | 1
+            $firehose                    | $bucket S3BackupMode: Enabled}    | 1
+            $firehose                    | SplunkDestinationConfiguration: a | 1
+            """)
+    void whatMessagesDependOnIsNeverOnlyNoted(String type, String properties, int omissions) {
+        Translation result = translate(
+                "Resources: {R: {Type: '%s', Properties: {%s}}}"
+                        .formatted(type, properties)
+                        .replace("$firehose", "AWS::KinesisFirehose::DeliveryStream")
+                        .replace("$ssm", "'{{resolve:ssm:key}}'")
+                        .replace("$bucket", "ExtendedS3DestinationConfiguration: {BucketARN: b,")
+                        .replace(
+                                "$http",
+                                "HttpEndpointDestinationConfiguration: {S3Configuration: {BucketARN: b}, EndpointConfiguration:"));
+
+        assertThat(result.omissions()).hasSize(omissions);
     }
 
     @Test
@@ -274,6 +406,7 @@ final class TemplateTest {
                 Path.of("/shop/template.yaml"),
                 new Yaml(limits).compose(new StringReader(template)),
                 CommandLine.populateCommand(new TemplateOptions(), words),
+                "shop",
                 "111122223333",
                 "eu-west-1");
     }
