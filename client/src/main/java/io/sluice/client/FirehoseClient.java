@@ -101,10 +101,17 @@ public final class FirehoseClient {
                         .build());
     }
 
+    /** First delivers the records that wait, and fails if it cannot. */
     public void delete(String name) {
+        delete(name, false);
+    }
+
+    /** @param force true to give up the records that cannot be delivered now */
+    public void delete(String name, boolean force) {
         call(
                 FirehoseServiceGrpc.getDeleteDeliveryStreamMethod(),
                 DeleteDeliveryStreamRequest.newBuilder()
+                        .setAllowForceDelete(force)
                         .setDeliveryStreamName(name)
                         .setRequestId(calls.requestId())
                         .build());

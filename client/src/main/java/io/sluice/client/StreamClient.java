@@ -74,9 +74,17 @@ public final class StreamClient {
         call(StreamServiceGrpc.getCreateStreamMethod(), request.build());
     }
 
-    /** Fails if the stream has registered consumers. */
+    /** Fails if the stream has registered consumers, or records that a delivery stream cannot write now. */
     public void deleteStream(String stream) {
-        var request = DeleteStreamRequest.newBuilder().setStreamName(stream).setRequestId(calls.requestId());
+        deleteStream(stream, false);
+    }
+
+    /** @param force true to delete it in those cases too */
+    public void deleteStream(String stream, boolean force) {
+        var request = DeleteStreamRequest.newBuilder()
+                .setStreamName(stream)
+                .setEnforceConsumerDeletion(force)
+                .setRequestId(calls.requestId());
         call(StreamServiceGrpc.getDeleteStreamMethod(), request.build());
     }
 

@@ -101,7 +101,7 @@ final class StuckPipesTest {
     private void theRecordsBeforeAnUnreadableOneAreDeliveredAtOnce() {
         run("firehose create mixed --stream mixed --bucket lake --interval 900");
         awaitLines("lake/mixed", "plain");
-        run("firehose delete mixed");
+        run("firehose delete mixed --force");
     }
 
     @Test

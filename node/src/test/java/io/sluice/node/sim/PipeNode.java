@@ -11,6 +11,7 @@ import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.UnaryCalls;
+import io.sluice.node.edge.channel.ChannelEndpoint;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.firehose.FirehoseEndpoint;
 import io.sluice.node.edge.keys.SecretSeal;
@@ -119,6 +120,7 @@ final class PipeNode {
                 groups,
                 new FirehoseEndpoint(
                         streams, groups.services(), access, destinations, SecretSeal.none(), Models::firehose),
+                new ChannelEndpoint(groups.services(), streams.resources(), destinations, Models::kinesis),
                 new StreamQueueEndpoint(
                         groups.services(), streams.resources(), queues.routing(), queues.receipts(), Models::kinesis)));
         groups.start();

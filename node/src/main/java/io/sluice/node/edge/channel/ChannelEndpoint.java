@@ -20,6 +20,7 @@ import io.sluice.node.edge.stream.PipeCreation;
 import io.sluice.node.edge.stream.StreamTags;
 import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.wire.ModelBinder;
@@ -126,8 +127,10 @@ public record ChannelEndpoint(
     }
 
     private CompletableFuture<DeleteChannelResponse> delete(ApiCall call, DeleteChannelRequest request) {
+        ResourceName id = resources.name(KIND, request.getChannelArn());
+        PendingDeliveries pending = new PendingDeliveries(services.parts(), resources);
         return resources
-                .delete(call, resources.name(KIND, request.getChannelArn()), request.getRequestId())
+                .delete(call, id, request.getRequestId(), () -> pending.finishDelivery(call, id, false))
                 .thenApply(done -> DeleteChannelResponse.getDefaultInstance());
     }
 

@@ -21,6 +21,7 @@ import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Bytes;
@@ -162,8 +163,14 @@ record DeliveryStreamLifecycle(
     }
 
     CompletableFuture<DeleteDeliveryStreamResponse> delete(ApiCall call, DeleteDeliveryStreamRequest request) {
+        ResourceName name = DeliveryStreams.name(call, request.getDeliveryStreamName());
+        PendingDeliveries pending = new PendingDeliveries(services.parts(), resources);
         return resources
-                .delete(call, DeliveryStreams.name(call, request.getDeliveryStreamName()), request.getRequestId())
+                .delete(
+                        call,
+                        name,
+                        request.getRequestId(),
+                        () -> pending.finishDelivery(call, name, request.getAllowForceDelete()))
                 .thenApply(done -> DeleteDeliveryStreamResponse.getDefaultInstance());
     }
 }

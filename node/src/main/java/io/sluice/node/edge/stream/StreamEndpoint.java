@@ -19,6 +19,7 @@ import io.sluice.node.edge.stream.read.IteratorOperations;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.read.ShardSubscriptions;
 import io.sluice.node.edge.stream.shard.LocalShards;
+import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamMeters;
@@ -93,7 +94,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
     }
 
     private void bindStreams(ServiceBinder service) {
-        StreamLifecycle lifecycle = new StreamLifecycle(routing);
+        StreamLifecycle lifecycle = new StreamLifecycle(routing, new PendingDeliveries(parts, resources()));
         StreamDirectory directory = new StreamDirectory(routing);
         service.unary(StreamServiceGrpc.getCreateStreamMethod(), lifecycle::create);
         service.unary(StreamServiceGrpc.getDeleteStreamMethod(), lifecycle::delete);

@@ -21,6 +21,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.DedicatedTag;
 import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.Limits;
@@ -36,9 +37,11 @@ import java.util.concurrent.CompletableFuture;
 final class StreamLifecycle {
 
     private final StreamRouting routing;
+    private final PendingDeliveries deliveries;
 
-    StreamLifecycle(StreamRouting routing) {
+    StreamLifecycle(StreamRouting routing, PendingDeliveries deliveries) {
         this.routing = routing;
+        this.deliveries = deliveries;
     }
 
     CompletableFuture<CreateStreamResponse> create(ApiCall call, CreateStreamRequest request) {
@@ -90,7 +93,9 @@ final class StreamLifecycle {
                     if (!consumers.isEmpty() && !request.getEnforceConsumerDeletion()) {
                         throw hasConsumers(name);
                     }
-                    return routing.maps().load(stream, call.deadlineNanos());
+                    return deliveries
+                            .finishStream(call, stream.id(), request.getEnforceConsumerDeletion())
+                            .thenCompose(finished -> routing.maps().load(stream, call.deadlineNanos()));
                 }))
                 .thenCompose(map -> {
                     Set<TabletId> tablets = new TreeSet<>(List.of(TabletId.CATALOG));
@@ -128,7 +133,11 @@ final class StreamLifecycle {
         StreamErrors.require(
                 hours <= Limits.RETENTION_HOURS_MAX,
                 "Maximum allowed retention period is 8760 hours. " + requested + " is too long.");
-        return routing.locate(call, name, "UpdateDestination").thenCompose(stream -> {
+        CompletableFuture<LocatedResource> checked = routing.locate(call, name, "UpdateDestination")
+                .thenCompose(stream -> increase
+                        ? CompletableFuture.completedFuture(stream)
+                        : deliveries.requireKept(call, stream.id(), hours).thenApply(kept -> stream));
+        return checked.thenCompose(stream -> {
             Command change = new StreamCommand.ChangeRetention(stream.id(), hours, increase);
             return routing.execute(call, TabletId.CATALOG, id.only(), change).thenCompose(reply -> {
                 if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.ATTRIBUTE_INVALID) {

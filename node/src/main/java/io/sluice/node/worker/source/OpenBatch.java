@@ -63,8 +63,11 @@ final class OpenBatch {
         return counted;
     }
 
-    boolean isDue(long nowMillis) {
-        return !isEmpty() && nowMillis + aheadMillis >= counter.get().dueMillis();
+    /** @param flushUntilMillis a record that has arrived by then does not wait for the interval */
+    boolean isDue(long nowMillis, long flushUntilMillis) {
+        return !isEmpty()
+                && (oldestMillis - aheadMillis <= flushUntilMillis
+                        || nowMillis + aheadMillis >= counter.get().dueMillis());
     }
 
     BatchPlan plan(long version, String id) {

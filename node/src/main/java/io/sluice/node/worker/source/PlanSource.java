@@ -3,6 +3,7 @@ package io.sluice.node.worker.source;
 import io.sluice.api.v1.ShardRecords;
 import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.read.ReadOperations;
+import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.pipe.Outcome;
@@ -32,6 +33,7 @@ public final class PlanSource implements Source<PlannedBatch> {
     private final PipeContext context;
     private final Supplier<PlanSink.BatchCounter> counters;
     private final DeliveredRecords delivered;
+    private final long flushUntilMillis;
 
     /** The shards whose batch has ended, in their turn. Only the first one gets a plan. */
     private final Deque<PlanReader> due = new ArrayDeque<>();
@@ -56,7 +58,7 @@ public final class PlanSource implements Source<PlannedBatch> {
     public PlanSource(PipeContext context, Supplier<PlanSink.BatchCounter> counters) {
         this.context = context;
         this.counters = counters;
-
+        this.flushUntilMillis = PendingDeliveries.flushUntilMillis(context.owned());
         this.delivered = new DeliveredRecords(context);
     }
 
@@ -183,7 +185,8 @@ public final class PlanSource implements Source<PlannedBatch> {
             long nowMillis = context.nowMillis();
             expiry.tick();
             boolean idle = state == State.WAITING || state == State.CAUGHT_UP;
-            if ((idle && batch.isDue(nowMillis)) || (state == State.FAILED && context.nowNanos() - retryNanos > 0)) {
+            if ((idle && batch.isDue(nowMillis, flushUntilMillis))
+                    || (state == State.FAILED && context.nowNanos() - retryNanos > 0)) {
                 endBatch();
             } else if (state == State.CAUGHT_UP) {
                 poll(State.WAITING);

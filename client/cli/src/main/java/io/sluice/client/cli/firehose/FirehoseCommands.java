@@ -222,12 +222,15 @@ public final class FirehoseCommands implements Runnable {
     @Command(
             name = "delete",
             mixinStandardHelpOptions = true,
-            description = "Deletes one, with the direct puts that it has not delivered. Its files stay.")
+            description = "Delivers the records that wait, and then deletes one. Its files stay.")
     static final class Delete extends Named {
+        @Option(names = "--force", description = "Give up the records that cannot be delivered now.")
+        private boolean force;
+
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                client.firehose().delete(name);
+                client.firehose().delete(name, force);
                 out.print(() -> Map.of("deleted", name), () -> "deleted");
             });
         }

@@ -146,10 +146,16 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
         @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
         private String stream;
 
+        @Option(
+                names = "--force",
+                description =
+                        "Also if it has registered consumers, or records that a delivery stream cannot write now.")
+        private boolean force;
+
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                client.streams().deleteStream(stream);
+                client.streams().deleteStream(stream, force);
                 out.print(() -> Map.of("deleted", stream), () -> "deleted");
             });
         }

@@ -232,12 +232,7 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
                         found.pipe().source(), found.pipe().group(), version, encode(description)));
     }
 
-    /** Deletes a resource with its pipe. */
-    public CompletableFuture<Void> delete(ApiCall call, ResourceName id, String requestId) {
-        return delete(call, id, requestId, CompletableFuture::allOf);
-    }
-
-    /** Deletes a resource with its pipe, after {@code before} has deleted what else belongs to it. */
+    /** Deletes a resource with its pipe, after {@code before} has finished or deleted what else belongs to it. */
     public CompletableFuture<Void> delete(
             ApiCall call, ResourceName id, String requestId, Supplier<CompletableFuture<Void>> before) {
         CallId callId = routing.id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, id);

@@ -1,0 +1,273 @@
+package io.sluice.node.edge.stream.shard;
+
+import com.google.protobuf.Message;
+import io.sluice.api.v1.ChannelDescription;
+import io.sluice.api.v1.DeliveryStreamDescription;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.OwnedPipe;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeResource;
+import io.sluice.node.model.stream.ShardLease;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Guards the records that delivery streams and channels have not delivered yet. A deletion has them written at once,
+ * whatever the interval, and waits for their checkpoints.
+ */
+public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
+    /** How long one call waits at most, and for how long it makes batches end at once. */
+    private static final long WAIT_MILLIS = 15_000;
+
+    private static final long ROUND_MILLIS = 250;
+
+    /** For a shard that cannot be measured now, such as an archived one. */
+    private static final StreamReply.Lag UNKNOWN = new StreamReply.Lag(0, 1, Long.MAX_VALUE);
+
+    /** What a pipe has not delivered of one shard. */
+    private record Backlog(Pipe pipe, ShardLease lease, StreamReply.Lag lag) {
+        String key() {
+            return pipe.name() + " " + lease.shard();
+        }
+    }
+
+    /** A batch whose oldest record has arrived by this time does not wait for its interval. 0 if none has to. */
+    public static long flushUntilMillis(OwnedPipe owned) {
+        PipeResource.Version settings = owned.resource().current();
+        return owned.pipe().isOf(ResourceKind.CHANNEL)
+                ? PipeResources.decode(ChannelDescription.parser(), settings).getFlushUntilTimestamp()
+                : PipeResources.decode(DeliveryStreamDescription.parser(), settings)
+                        .getFlushUntilTimestamp();
+    }
+
+    private static Message flushingUntil(long millis, OwnedPipe owned) {
+        PipeResource.Version settings = owned.resource().current();
+        return owned.pipe().isOf(ResourceKind.CHANNEL)
+                ? PipeResources.decode(ChannelDescription.parser(), settings).toBuilder()
+                        .setFlushUntilTimestamp(millis)
+                        .build()
+                : PipeResources.decode(DeliveryStreamDescription.parser(), settings).toBuilder()
+                        .setFlushUntilTimestamp(millis)
+                        .build();
+    }
+
+    /** Completes when a stream may be deleted. If that is forced, it never fails. */
+    public CompletableFuture<Void> finishStream(ApiCall call, ResourceId stream, boolean forced) {
+        return new Wait(
+                        call,
+                        pipe -> pipe.source().equals(stream),
+                        true,
+                        forced,
+                        "set EnforceConsumerDeletion (--force)")
+                .begin();
+    }
+
+    /** The same for a delivery stream or a channel. */
+    public CompletableFuture<Void> finishDelivery(ApiCall call, ResourceName id, boolean forced) {
+        String wayOut = id.kind() == ResourceKind.CHANNEL
+                ? "reset its consumer group to latest"
+                : "set AllowForceDelete (--force)";
+        return new Wait(call, pipe -> pipe.ownerName().equals(Optional.of(id)), false, forced, wayOut).begin();
+    }
+
+    /** Fails if a record that waits would expire under this retention. */
+    public CompletableFuture<Void> requireKept(ApiCall call, ResourceId stream, int hours) {
+        return backlogs(call, pipe -> pipe.source().equals(stream)).thenAccept(all -> {
+            for (Backlog one : all) {
+                if (one.lag().ageMillis() >= TimeUnit.HOURS.toMillis(hours)) {
+                    throw new ApiFailure(
+                            ErrorShape.RESOURCE_IN_USE,
+                            "The pipe " + one.pipe().name() + " has not delivered records that are older than " + hours
+                                    + " hours. Let it catch up first, or reset its consumer group past them.");
+                }
+            }
+        });
+    }
+
+    private CompletableFuture<List<Backlog>> backlogs(ApiCall call, Predicate<Pipe> chosen) {
+        return resources
+                .routing()
+                .query(call, TabletId.CATALOG, new ConsumerQuery.ListPipes())
+                .thenApply(reply -> ((ConsumerReply.Pipes) reply)
+                        .pipes().stream()
+                                .filter(pipe ->
+                                        pipe.isOf(ResourceKind.DELIVERY_STREAM) || pipe.isOf(ResourceKind.CHANNEL))
+                                .filter(chosen)
+                                .toList())
+                .thenCompose(pipes -> {
+                    List<Backlog> all = new ArrayList<>();
+                    return Futures.inOrder(pipes, pipe -> backlogs(call, pipe).thenAccept(all::addAll))
+                            .thenApply(done -> all.stream()
+                                    .filter(one -> one.lag().records() > 0)
+                                    .toList());
+                });
+    }
+
+    /** The map is read last, so that it has every shard of the leases that is not archived or expired. */
+    private CompletableFuture<List<Backlog>> backlogs(ApiCall call, Pipe pipe) {
+        StreamRouting routing = resources.routing();
+        LocatedResource stream = new LocatedResource(pipe.sourceResource(), pipe.source(), TabletId.CATALOG);
+        return routing.query(call, TabletId.CATALOG, new ConsumerQuery.Describe(pipe.source(), pipe.group()))
+                .thenApply(reply ->
+                        StreamErrors.expect(ConsumerReply.Described.class, reply, stream.name()).leases().stream()
+                                .filter(lease -> lease.state() != LeaseState.DONE)
+                                .toList())
+                .thenCompose(leases -> routing.maps()
+                        .load(stream, call.deadlineNanos())
+                        .thenCompose(map -> Futures.map(
+                                leases,
+                                lease -> lag(call, map, lease).thenApply(lag -> new Backlog(pipe, lease, lag)))));
+    }
+
+    private CompletableFuture<StreamReply.Lag> lag(ApiCall call, ShardMap map, ShardLease lease) {
+        if (!map.has(lease.shard())) {
+            return CompletableFuture.completedFuture(UNKNOWN);
+        }
+        return resources
+                .routing()
+                .query(
+                        call,
+                        map.tabletOf(lease.shard()),
+                        new StreamQuery.Lag(map.stream().id(), lease.shard(), lease.next()))
+                .thenApply(reply -> reply instanceof StreamReply.Lag lag ? lag : UNKNOWN);
+    }
+
+    /** One call's wait. It measures in rounds, one after the other, and a round that fails is simply repeated. */
+    private final class Wait {
+        private final ApiCall call;
+        private final Predicate<Pipe> chosen;
+        private final boolean deletesStream;
+        private final boolean forced;
+        private final String wayOut;
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+        /** Where the shards with a backlog ended in the first round. */
+        private final Map<String, Long> ends = new HashMap<>();
+
+        private boolean measured;
+        private ApiFailure refusal = new ApiFailure(
+                ErrorShape.SERVICE_UNAVAILABLE, "It is not known yet whether all records are delivered. Try again.");
+
+        Wait(ApiCall call, Predicate<Pipe> chosen, boolean deletesStream, boolean forced, String wayOut) {
+            this.call = call;
+            this.chosen = chosen;
+            this.deletesStream = deletesStream;
+            this.forced = forced;
+            this.wayOut = wayOut;
+        }
+
+        /** Leaves a quarter of the call's time for the deletion itself. */
+        CompletableFuture<Void> begin() {
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(call.deadlineNanos() - System.nanoTime());
+            after(Math.min(WAIT_MILLIS, leftMillis * 3 / 4), this::giveUp);
+            round();
+            return call.await(done);
+        }
+
+        private void round() {
+            if (!done.isDone()) {
+                var unused = backlogs(call, chosen)
+                        .thenCompose(all -> flush(awaited(all)))
+                        .whenComplete((flushed, thrown) -> after(ROUND_MILLIS, this::round));
+            }
+        }
+
+        /** Ends the wait if there is nothing to wait for. A stream that stays keeps what arrives during the call. */
+        private synchronized List<Backlog> awaited(List<Backlog> all) {
+            if (!measured) {
+                all.forEach(
+                        one -> ends.put(one.key(), one.lag().first() + one.lag().records()));
+                measured = true;
+            }
+            List<Backlog> left = all.stream()
+                    .filter(one -> deletesStream || one.pipe().ownsSource() || isOld(one))
+                    .filter(one -> !(forced && one.pipe().paused()))
+                    .toList();
+            Optional<Backlog> paused =
+                    left.stream().filter(one -> one.pipe().paused()).findFirst();
+            if (left.isEmpty()) {
+                done.complete(null);
+            } else {
+                refusal = refusal(paused.orElse(left.get(0)).pipe(), left);
+                paused.ifPresent(any -> giveUp());
+            }
+            return done.isDone() ? List.of() : left;
+        }
+
+        private boolean isOld(Backlog one) {
+            return one.lag().first() < ends.getOrDefault(one.key(), 0L);
+        }
+
+        /** A delivery that is only busy gives an error that clients retry. */
+        private ApiFailure refusal(Pipe pipe, List<Backlog> left) {
+            List<Backlog> own =
+                    left.stream().filter(one -> one.pipe().equals(pipe)).toList();
+            String cause = pipe.paused()
+                    ? "it is paused"
+                    : own.stream().noneMatch(this::isOld) ? "new ones still arrive" : pipe.lastError();
+            return new ApiFailure(
+                    cause.isEmpty() ? ErrorShape.SERVICE_UNAVAILABLE : ErrorShape.RESOURCE_IN_USE,
+                    "The pipe " + pipe.name() + " has not delivered "
+                            + own.stream().mapToLong(one -> one.lag().records()).sum() + " records yet"
+                            + (cause.isEmpty() ? "" : ": " + cause) + ". Try again when it has, or " + wayOut
+                            + " to give them up.");
+        }
+
+        private synchronized void giveUp() {
+            if (forced) {
+                done.complete(null);
+            } else {
+                done.completeExceptionally(refusal);
+            }
+        }
+
+        /** New settings restart a pipe's workers, so they are stored only for a batch that would otherwise wait. */
+        private CompletableFuture<Void> flush(Collection<Backlog> left) {
+            long nowMillis = parts.clockMillis().getAsLong();
+            Map<ResourceName, Long> arrivals = new HashMap<>();
+            left.stream()
+                    .filter(one -> one.lease().plan().isEmpty())
+                    .forEach(one -> arrivals.merge(
+                            one.pipe().ownerName().orElseThrow(),
+                            nowMillis - one.lag().ageMillis(),
+                            Math::max));
+            return Futures.each(
+                    arrivals.entrySet(),
+                    arrival -> resources
+                            .findPermitted(call, arrival.getKey())
+                            .thenCompose(owned -> arrival.getValue() <= flushUntilMillis(owned)
+                                    ? CompletableFuture.completedFuture(null)
+                                    : resources.update(
+                                            call,
+                                            owned,
+                                            "",
+                                            owned.resource().current().version(),
+                                            flushingUntil(nowMillis + WAIT_MILLIS, owned))));
+        }
+
+        private void after(long millis, Runnable task) {
+            var unused = parts.timer().schedule(task, millis, TimeUnit.MILLISECONDS);
+        }
+    }
+}
