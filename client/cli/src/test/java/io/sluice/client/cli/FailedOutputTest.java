@@ -33,7 +33,7 @@ import picocli.CommandLine;
 @Timeout(120)
 final class FailedOutputTest {
     private static final Pattern OWN_OUTPUT =
-            Pattern.compile("System\\.out|FileDescriptor\\.out|inheritIO|Redirect\\.INHERIT|/dev/stdout");
+            Pattern.compile("System\\.out|FileDescriptor\\.out|inheritIO|redirectOutput.*INHERIT|/dev/stdout");
 
     @RegisterExtension
     private final Terminal terminal = new Terminal();

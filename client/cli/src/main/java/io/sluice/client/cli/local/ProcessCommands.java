@@ -130,7 +130,7 @@ public final class ProcessCommands {
         void run(LocalNode node) throws IOException, InterruptedException {
             Process tail = new ProcessBuilder(
                             "tail", follow ? "-fn" : "-n", lines, node.log().toString())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             Runtime.getRuntime().addShutdownHook(new Thread(tail::destroy));
             try (BufferedReader log = tail.inputReader(StandardCharsets.UTF_8)) {
