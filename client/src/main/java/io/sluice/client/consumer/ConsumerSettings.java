@@ -116,6 +116,11 @@ public record ConsumerSettings(
         return with(draft -> draft.heartbeat = newHeartbeat);
     }
 
+    /** Returns a copy without a session, as by default: the consumer keeps its leases through a broken connection. */
+    public ConsumerSettings withKeptLeases() {
+        return withHeartbeat(Duration.ZERO);
+    }
+
     /** Returns a copy with this consumer name. */
     public ConsumerSettings withName(String newName) {
         return with(draft -> draft.name = newName);
