@@ -156,6 +156,8 @@ final class QueueHandlersTest extends HandlerCluster {
                             .map(headers::getFirst))
                     .containsExactly(id, "plain", "order", "text/plain");
             assertThat(headers.keySet()).noneMatch(name -> name.matches("(?i).*(lines|injected)"));
+            assertThat(headers.getFirst("X-Sluice-Attributes"))
+                    .isEqualTo("{\"lines\":{\"stringValue\":\"a\\r\\nInjected: b\",\"dataType\":\"String\"}}");
             String secret = client.pipes()
                     .signingSecret(PipeClient.Source.ofQueue("plain"), PIPE)
                     .orElseThrow();

@@ -190,10 +190,10 @@ public final class HandlerSink<T> implements Sink<T> {
                             : 0);
         }
         if (result.end() == HttpResult.End.COMPLETE && result.status() / 100 == 2) {
+            boolean ofLambda = format.isLambda()
+                    || LambdaResponses.isOfAFunction(posted.url().url(), result);
             return answered(
-                    posted,
-                    result,
-                    format.isLambda() ? LambdaResponses.read(result, posted.items()) : Outcome.delivered(count));
+                    posted, result, ofLambda ? LambdaResponses.read(result, posted.items()) : Outcome.delivered(count));
         }
         String error = result.describe(posted.url().url());
         if (result.end() == HttpResult.End.NOT_SENT) {

@@ -3,6 +3,8 @@ package io.sluice.node.worker.handler;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.sluice.api.v1.Message;
+import io.sluice.api.v1.MessageAttributeValue;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -40,6 +42,27 @@ final class LambdaEvents {
         }
         body.writeBytes(END);
         return new RequestFormat.Request(Map.of("content-type", "application/json"), body.toByteArray(), count);
+    }
+
+    /** Adds the attributes of a queue's message to a record, as the event of SQS has them. */
+    static ObjectNode withAttributes(ObjectNode record, Message message) {
+        ObjectNode attributes = record.putObject("messageAttributes");
+        message.getMessageAttributesMap().forEach((name, value) -> {
+            ObjectNode json = attributes.putObject(name);
+            write(value, json);
+            json.putArray("stringListValues");
+            json.putArray("binaryListValues");
+        });
+        return record;
+    }
+
+    static void write(MessageAttributeValue value, ObjectNode json) {
+        if (value.hasBinaryValue()) {
+            json.put("binaryValue", base64(value.getBinaryValue()));
+        } else {
+            json.put("stringValue", value.getStringValue());
+        }
+        json.put("dataType", value.getDataType());
     }
 
     static ObjectNode object() {

@@ -11,10 +11,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.sluice.node.worker.handler.RequestFormat.ItemKey;
 import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the failures in a response with a status of 2xx. Lambda and its emulator both answer 200 to an exception. */
@@ -24,7 +26,18 @@ final class LambdaResponses {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
+    /** A list of failures in another spelling, within another object, or encoded twice. */
+    private static final Pattern MISPLACED_FAILURES =
+            Pattern.compile("(?i)batch_?item_?failures\\W{1,200}+item_?identifier");
+
+    private static final Pattern INVOCATION = Pattern.compile("/2015-03-31/functions/[^/]+/invocations/?$");
+
     private LambdaResponses() {}
+
+    /** Whether Lambda or its emulator has answered, whatever the format of the request was. */
+    static boolean isOfAFunction(URI url, HttpResult response) {
+        return response.functionError() || INVOCATION.matcher(url.getRawPath()).find();
+    }
 
     /** {@code batchItemFailures} always count: on AWS, forgetting to switch them on deletes the failed messages. */
     static Outcome read(HttpResult response, List<ItemKey> items) {
@@ -42,7 +55,9 @@ final class LambdaResponses {
         }
         JsonNode failures = json.path("batchItemFailures");
         if (failures.isMissingNode() || failures.isNull() || (failures.isArray() && failures.isEmpty())) {
-            return Outcome.delivered(items.size());
+            return MISPLACED_FAILURES.matcher(body).find()
+                    ? Outcome.failed(items.size(), "the response names failures, but not in batchItemFailures", body)
+                    : Outcome.delivered(items.size());
         }
         Set<String> failed = new HashSet<>();
         failures.forEach(one -> failed.add(one.path("itemIdentifier").asText("")));

@@ -2,7 +2,6 @@ package io.sluice.node.worker.handler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.api.v1.Message;
-import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.stream.group.HandlerSettings;
@@ -29,26 +28,14 @@ public record MessageFormat(String region, HandlerSettings settings) implements 
                 .put("receiptHandle", message.getReceiptHandle())
                 .put("body", message.getBody());
         message.getAttributesMap().forEach(json.putObject("attributes")::put);
-        ObjectNode attributes = json.putObject("messageAttributes");
-        message.getMessageAttributesMap().forEach((name, value) -> write(value, attributes.putObject(name)));
-        if (!attributes.isEmpty()) {
+        LambdaEvents.withAttributes(json, message);
+        if (message.getMessageAttributesCount() > 0) {
             json.put("md5OfMessageAttributes", message.getMd5OfMessageAttributes());
         }
         return json.put("md5OfBody", message.getMd5OfBody())
                 .put("eventSource", "aws:sqs")
                 .put("eventSourceARN", Arn.of(region, settings.source()))
                 .put("awsRegion", region);
-    }
-
-    private static void write(MessageAttributeValue value, ObjectNode json) {
-        if (value.hasBinaryValue()) {
-            json.put("binaryValue", LambdaEvents.base64(value.getBinaryValue()));
-        } else {
-            json.put("stringValue", value.getStringValue());
-        }
-        json.putArray("stringListValues");
-        json.putArray("binaryListValues");
-        json.put("dataType", value.getDataType());
     }
 
     /** On a standard queue a message group is a tenant, and has no order. */

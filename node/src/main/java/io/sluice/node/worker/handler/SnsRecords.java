@@ -30,7 +30,9 @@ final class SnsRecords {
         rename(envelope, "UnsubscribeURL", "UnsubscribeUrl");
         envelope.putIfAbsent("Subject", envelope.nullNode());
         envelope.putIfAbsent("MessageAttributes", envelope.objectNode());
-        return record.set("Sns", envelope);
+        record.set("Sns", envelope);
+        // Those of the publisher are in the envelope. Whoever has sent the envelope may have added others.
+        return message.getMessageAttributesCount() == 0 ? record : LambdaEvents.withAttributes(record, message);
     }
 
     private static void rename(ObjectNode json, String from, String to) {

@@ -45,6 +45,12 @@ final class LambdaResponsesTest {
             q      | {"batchItemFailures": [{"id": "a"}]}                               | FFFF
             q      | {"batchItemFailures": ["a"]}                                       | FFFF
             q      | {"batchItemFailures": "a"}                                         | FFFF
+            q      | {"BatchItemFailures": [{"ItemIdentifier": "a"}]}                   | FFFF
+            q      | {"batch_item_failures": [{"item_identifier": "a"}]}                | FFFF
+            q      | {"body": {"batchItemFailures": [{"itemIdentifier": "a"}]}}         | FFFF
+            q      | "{\\"batchItemFailures\\": [{\\"itemIdentifier\\": \\"a\\"}]}"         | FFFF
+            q      | {"BatchItemFailures": []}                                          | DDDD
+            q      | {"itemIdentifier": "a"}                                            | DDDD
             q      | {"errorType": "ValueError", "errorMessage": "no"}                  | FFFF
             q      | {"errorMessage": "Runtime exited"}                                 | FFFF
             q      | Task timed out after 3.00 seconds                                  | FFFF
