@@ -98,8 +98,11 @@ final class StreamHandlersTest extends HandlerCluster {
 
             eventually().until(() -> handler.items().size() == 3);
             assertThat(Topics.drain(client, "shaped-dead"))
-                    .singleElement()
-                    .satisfies(dead -> assertThat(dead.attributes().toString()).contains("does not fit"));
+                    .as("the parts of one record")
+                    .hasSize(6)
+                    .allSatisfy(
+                            dead -> assertThat(String.valueOf(dead.attributes().get("FailureReason")))
+                                    .contains("does not fit"));
         }
     }
 

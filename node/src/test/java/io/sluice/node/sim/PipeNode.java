@@ -167,7 +167,8 @@ final class PipeNode {
         return new LocalShards(
                 (tablet, query) -> CompletableFuture.completedFuture(Optional.of(replica.apply(tablet))
                         .filter(SimulatedReplica::up)
-                        .map(up -> up.query(query, cluster.tasks.nowMillis() + cluster.clockAheadMillis))),
+                        .map(up -> up.query(query, cluster.tasks.nowMillis() + cluster.clockAheadMillis))
+                        .map(cluster.localReplies)),
                 tablet -> false,
                 (tablet, request) -> replica.apply(tablet).answered(request),
                 (stream, shard, millis) -> process.receive(() -> cluster.pause(1 + cluster.random.below(1_000))),

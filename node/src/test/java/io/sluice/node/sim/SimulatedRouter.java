@@ -11,6 +11,8 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.QueryCodec;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
@@ -29,7 +31,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +54,12 @@ final class SimulatedRouter implements Router, ReplyChecker {
 
     /** Only reported; the tablets serve all the same, as they may when a report is stale. */
     List<TabletId> unavailable = List.of();
+
+    /** Changes what the nodes read from their own replicas. */
+    UnaryOperator<Reply> localReplies = reply -> reply;
+
+    /** Queries that no leader answers. */
+    Predicate<Query> failingQueries = query -> false;
 
     /** How many queries were sent to the leaders of data tablets. */
     int dataQueries;
@@ -175,6 +185,10 @@ final class SimulatedRouter implements Router, ReplyChecker {
 
     @Override
     public CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos) {
+        if (failingQueries.test(query)) {
+            return CompletableFuture.failedFuture(
+                    new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "There is no leader."));
+        }
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         dataQueries += tablet.equals(TabletId.CATALOG) ? 0 : 1;
         Query sent = QueryCodec.decode(QueryCodec.encode(query));

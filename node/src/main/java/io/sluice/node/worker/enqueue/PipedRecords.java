@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.ListIterator;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -28,7 +27,12 @@ final class PipedRecords {
     private final RecordMessages messages;
     private final Predicate<ShardRecord> filter;
     private final boolean unpacks;
+
+    /** Those of an aggregate, or a single record that becomes several messages. */
     private ListIterator<ShardRecord> userRecords = Collections.emptyListIterator();
+
+    private boolean ofAggregate;
+    private int nextSubNumber;
 
     PipedRecords(List<ShardRecord> records, RecordMessages messages, Predicate<ShardRecord> filter, boolean unpacks) {
         this.records = records.iterator();
@@ -49,7 +53,7 @@ final class PipedRecords {
             Pipe.Cursor cursor = userRecords.hasNext() ? aggregated : whole;
             List<DeliveryItem> run = new ArrayList<>();
             for (; left > 0 && hasMore() && userRecords.hasNext() == cursor.aggregated(); left--) {
-                (cursor.aggregated() ? nextUserRecord(cursor) : nextRecord()).ifPresent(run::add);
+                run.addAll(cursor.aggregated() ? nextUserRecord(cursor) : nextRecord());
             }
             if (!run.isEmpty()) {
                 batches.add(queue, cursor.number(), Bytes.EMPTY, true, run);
@@ -58,18 +62,32 @@ final class PipedRecords {
         return batches.finish();
     }
 
-    private Optional<DeliveryItem> nextRecord() {
+    private List<DeliveryItem> nextRecord() {
         ShardRecord record = records.next();
-        if (unpacks) {
-            userRecords = KplAggregates.unpack(record).listIterator();
+        List<ShardRecord> unpacked = unpacks ? KplAggregates.unpack(record) : List.of();
+        ofAggregate = !unpacked.isEmpty();
+        if (!ofAggregate && RecordMessages.partsOf(record) == 1) {
+            return filter.test(record) ? messages.items(record) : List.of();
         }
-        return !userRecords.hasNext() && filter.test(record)
-                ? Optional.of(messages.item(record, ""))
-                : Optional.empty();
+        userRecords = (ofAggregate ? unpacked : List.of(record)).listIterator();
+        nextSubNumber = 0;
+        return List.of();
     }
 
-    private Optional<DeliveryItem> nextUserRecord(Pipe.Cursor cursor) {
+    /** Each part has a number of its own, which does not depend on the filter. */
+    private List<DeliveryItem> nextUserRecord(Pipe.Cursor cursor) {
         int index = userRecords.nextIndex();
-        return Optional.of(userRecords.next()).filter(filter).map(record -> messages.userItem(record, index, cursor));
+        ShardRecord record = userRecords.next();
+        int first = nextSubNumber;
+        nextSubNumber += RecordMessages.partsOf(record);
+        if (!filter.test(record)) {
+            return List.of();
+        }
+        List<DeliveryItem> numbered = new ArrayList<>();
+        for (DeliveryItem part : ofAggregate ? messages.userItems(record, index) : messages.items(record)) {
+            long number = cursor.firstItemOf(part.number()) + first + numbered.size();
+            numbered.add(new DeliveryItem(number, part.payload(), part.groupId()));
+        }
+        return numbered;
     }
 }

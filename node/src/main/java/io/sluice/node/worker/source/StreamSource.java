@@ -254,25 +254,25 @@ public final class StreamSource implements Source<ShardRecord> {
                 return advance(delivered, retries.pauseMillis());
             }
             return sendDeadLetter(items.get(delivered), outcome.reason())
-                    .handle((sent, thrown) -> Optional.ofNullable(thrown))
-                    .thenComposeAsync(failure -> afterDeadLetter(delivered, failure), context.serial());
+                    .thenComposeAsync(sent -> afterDeadLetter(delivered, sent), context.serial())
+                    .exceptionallyComposeAsync(thrown -> withoutDeadLetter(delivered, thrown), context.serial());
         }
 
-        private CompletableFuture<Void> sendDeadLetter(SequenceNumber failed, String reason) {
+        private CompletableFuture<Boolean> sendDeadLetter(SequenceNumber failed, String reason) {
             GroupServices services = context.services();
             return services.listedQueue(context.pipe().account(), settings.deadLetterQueue())
                     .thenCompose(queue -> new DeadLetterSender(services, context.source(), queue).send(failed, reason));
         }
 
-        private CompletableFuture<Void> afterDeadLetter(int delivered, Optional<Throwable> failure) {
-            if (failure.isPresent()) {
-                context.health()
-                        .failed("no dead letter: "
-                                + Failures.error(failure.get()).text());
-                return advance(delivered, shard.retries().pauseMillis());
-            }
+        /** A record that has expired meanwhile is not passed here, so that the next read counts it as missed. */
+        private CompletableFuture<Void> afterDeadLetter(int delivered, boolean sent) {
             shard.retries().unblock();
-            return advance(delivered + 1, 0);
+            return advance(sent ? delivered + 1 : delivered, 0);
+        }
+
+        private CompletableFuture<Void> withoutDeadLetter(int delivered, Throwable failure) {
+            context.health().failed("no dead letter: " + Failures.error(failure).text());
+            return advance(delivered, shard.retries().pauseMillis());
         }
 
         /** Stores that the first items are done, and has the rest read again after a pause. */

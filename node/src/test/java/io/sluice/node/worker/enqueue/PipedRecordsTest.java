@@ -49,6 +49,22 @@ final class PipedRecordsTest {
     }
 
     @Test
+    void thePartsOfLargeRecordsArriveOnceWhenAPageIsRepeated() {
+        String large = "x".repeat(2_500_000);
+        List<ShardRecord> page = List.of(
+                record(1, ByteString.copyFromUtf8(large)),
+                record(2, aggregate(List.of("a", large, large + "7", "b"), 0)),
+                record(3, ByteString.copyFromUtf8("c")));
+
+        step(piped(page));
+        step(piped(page));
+
+        String first = page.get(0).getSequenceNumber();
+        String second = page.get(1).getSequenceNumber();
+        assertThat(bodies).containsExactly(first, first, first, "a", second, second, second, "b", "c");
+    }
+
+    @Test
     void aRecordThatOnlyResemblesAnAggregateStaysWhole() {
         byte[] valid = aggregate(List.of("a", "b"), 0).toByteArray();
         assertThat(KplAggregates.unpack(record(1, ByteString.copyFrom(valid))))

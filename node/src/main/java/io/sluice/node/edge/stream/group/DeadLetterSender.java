@@ -21,23 +21,36 @@ import java.util.concurrent.CompletableFuture;
 
 /** Sends the failed records of a stream to a queue. */
 public record DeadLetterSender(GroupServices services, LocatedResource stream, LocatedResource queue) {
-    /** Reads the record again, and sends it unless it has expired. */
-    public CompletableFuture<Void> send(SequenceNumber failed, String failure) {
+    /** Reads the record again, and sends it. Completes with false if the shard's leader says that it has expired. */
+    public CompletableFuture<Boolean> send(SequenceNumber failed, String failure) {
         ApiCall call = services.step();
         return services.read(call, stream, new ShardPosition(failed.shard(), failed.number()), 1)
-                .thenCompose(read -> Futures.each(
-                        read.stream()
-                                .flatMap(page -> page.getRecordsList().stream())
-                                .filter(record -> SequenceNumber.of(record).equals(failed))
-                                .toList(),
-                        record -> send(record, failure)))
+                .thenCompose(read -> read.stream()
+                        .flatMap(page -> page.getRecordsList().stream())
+                        .filter(record -> SequenceNumber.of(record).equals(failed))
+                        .findFirst()
+                        .map(record -> send(record, failure).thenApply(sent -> true))
+                        .orElseGet(() -> requireExpired(failed).thenApply(gone -> false)))
                 .whenComplete((sent, thrown) -> call.end());
     }
 
+    /** The replica that was read may be behind. */
+    private CompletableFuture<Void> requireExpired(SequenceNumber failed) {
+        return new RecordRanges(services, stream).oldest(failed.shard()).thenAccept(oldest -> {
+            if (oldest <= failed.number()) {
+                throw new ApiFailure(GroupSession.unavailable("The failed record cannot be read at the moment."));
+            }
+        });
+    }
+
     private CompletableFuture<Void> send(ShardRecord record, String failure) {
-        DeliveryItem item = new RecordMessages(
-                        stream.name(), queue.name().name(), services.parts().cipher())
-                .item(record, failure);
+        var messages = new RecordMessages(
+                stream.name(), queue.name().name(), services.parts().cipher());
+        return Futures.inOrder(messages.deadLetters(record, failure), this::send)
+                .thenRun(() -> services.meters().deadLetters().increment());
+    }
+
+    private CompletableFuture<Void> send(DeliveryItem item) {
         // Each failure is a message: the same record may fail in another group, or again after a reset.
         CallId id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM);
         Outgoing message = new Outgoing(
@@ -62,7 +75,6 @@ public record DeadLetterSender(GroupServices services, LocatedResource stream, L
                             || sent.messages().get(0) instanceof Reply.Rejected) {
                         throw new ApiFailure(GroupSession.unavailable("The dead-letter queue refused a record."));
                     }
-                    services.meters().deadLetters().increment();
                 });
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream.group;
 
+import com.google.common.math.IntMath;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.edge.encryption.PayloadCipher;
@@ -12,50 +13,100 @@ import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.model.stream.Pipe;
+import java.math.RoundingMode;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes messages for one queue out of the records of one stream. */
+/** Makes messages for one queue out of the records of one stream. They hold all data, because they can outlive it. */
 public record RecordMessages(ResourceName stream, String queue, PayloadCipher cipher) {
     private static final int BODY_BYTES_MAX = 1 << 20;
+
+    /** With its attributes, a part is no larger than SQS allows. */
+    private static final int PART_BYTES = 1_000_000;
+
     private static final int REASON_CHARS_MAX = 1_024;
     private static final Pattern GROUP_ID = Pattern.compile("[!-~]{1,128}");
     private static final Digests DIGESTS = new Digests();
 
-    /** {@code failure} is empty unless it is a dead letter. */
-    public DeliveryItem item(ShardRecord record, String failure) {
-        return item(record, failure, "");
+    /** How many messages a record becomes. */
+    public static int partsOf(ShardRecord record) {
+        return record.getData().size() <= BODY_BYTES_MAX
+                ? 1
+                : IntMath.divide(record.getData().size(), PART_BYTES, RoundingMode.CEILING);
+    }
+
+    /** The messages for a record, in their order. All have the record's number. */
+    public List<DeliveryItem> items(ShardRecord record) {
+        return items(record, "", "");
     }
 
     /** For the user record at this index of an aggregate. */
-    public DeliveryItem userItem(ShardRecord record, int index, Pipe.Cursor cursor) {
-        DeliveryItem item = item(record, "", Integer.toString(index));
-        return new DeliveryItem(cursor.firstItemOf(item.number()) + index, item.payload(), item.groupId());
+    public List<DeliveryItem> userItems(ShardRecord record, int index) {
+        return items(record, "", Integer.toString(index));
     }
 
-    private DeliveryItem item(ShardRecord record, String failure, String subSequence) {
-        SequenceNumber sequence = SequenceNumber.of(record);
-        ByteString data = record.getData();
-        boolean fits = !data.isEmpty() && data.size() <= BODY_BYTES_MAX;
-        String encoding;
-        byte[] body;
-        if (fits && data.isValidUtf8() && MessageText.isLegal(data.toStringUtf8())) {
-            encoding = "text";
-            body = data.toByteArray();
-        } else if (fits && data.size() <= BODY_BYTES_MAX / 4 * 3) {
-            encoding = "base64";
-            body = Base64.getEncoder().encode(data.toByteArray());
-        } else {
-            encoding = "reference";
-            body = record.getSequenceNumberBytes().toByteArray();
+    List<DeliveryItem> deadLetters(ShardRecord record, String failure) {
+        return items(record, failure, "");
+    }
+
+    private List<DeliveryItem> items(ShardRecord record, String failure, String subSequence) {
+        return contents(record).stream()
+                .map(content -> item(record, content, failure, subSequence))
+                .toList();
+    }
+
+    /**
+     * What one message has of a record's data.
+     *
+     * @param attached the data that the body cannot hold
+     * @param part such as "2/3"; empty if this is the only one
+     */
+    private record Content(String encoding, ByteString body, ByteString attached, String part) {
+        static Content inBody(String encoding, ByteString body) {
+            return new Content(encoding, body, ByteString.EMPTY, "");
         }
+
+        static Content attached(ShardRecord record, ByteString data, String part) {
+            return new Content("reference", record.getSequenceNumberBytes(), data, part);
+        }
+    }
+
+    private static List<Content> contents(ShardRecord record) {
+        ByteString data = record.getData();
+        int parts = partsOf(record);
+        if (parts > 1) {
+            return IntStream.range(0, parts)
+                    .mapToObj(part -> Content.attached(
+                            record,
+                            data.substring(part * PART_BYTES, Math.min(data.size(), (part + 1) * PART_BYTES)),
+                            (part + 1) + "/" + parts))
+                    .toList();
+        }
+        if (data.isEmpty()) {
+            return List.of(Content.attached(record, data, ""));
+        }
+        if (data.isValidUtf8() && MessageText.isLegal(data.toStringUtf8())) {
+            return List.of(Content.inBody("text", data));
+        }
+        return List.of(
+                data.size() <= BODY_BYTES_MAX / 4 * 3
+                        ? Content.inBody(
+                                "base64",
+                                ByteString.copyFrom(Base64.getEncoder().encode(data.toByteArray())))
+                        : Content.attached(record, data, ""));
+    }
+
+    private DeliveryItem item(ShardRecord record, Content content, String failure, String subSequence) {
+        SequenceNumber sequence = SequenceNumber.of(record);
         List<UserAttribute> attributes = Stream.of(
-                        attribute("Encoding", encoding),
+                        new UserAttribute("Data", "Binary", content.attached(), true),
+                        attribute("Encoding", content.encoding()),
                         attribute("FailureReason", failure),
+                        attribute("Part", content.part()),
                         attribute("PartitionKey", record.getPartitionKey()),
                         attribute("SequenceNumber", record.getSequenceNumber()),
                         attribute("ShardId", ShardIds.of(sequence.shard())),
@@ -64,18 +115,14 @@ public record RecordMessages(ResourceName stream, String queue, PayloadCipher ci
                 .filter(attribute -> !attribute.value().isEmpty())
                 .toList();
         String group = Names.isFifo(queue) ? groupId(record) : "";
+        String deduplicationId = Stream.of(record.getSequenceNumber(), subSequence, content.part())
+                .filter(text -> !group.isEmpty() && !text.isEmpty())
+                .collect(Collectors.joining("."));
+        byte[] body = content.body().toByteArray();
         return new DeliveryItem(
                 sequence.number(),
                 cipher.encrypt(Payloads.encode(
-                        body,
-                        DIGESTS.ofBody(body),
-                        attributes,
-                        "",
-                        stream.account(),
-                        group,
-                        group.isEmpty()
-                                ? ""
-                                : record.getSequenceNumber() + (subSequence.isEmpty() ? "" : "." + subSequence))),
+                        body, DIGESTS.ofBody(body), attributes, "", stream.account(), group, deduplicationId)),
                 group);
     }
 
