@@ -338,7 +338,8 @@ public final class TabletCuts {
     }
 
     private Optional<ShardLease> lease(ResourceId stream, Pipe.Cursor cursor) {
-        return get(catalog(), StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()));
+        return get(catalog(), StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()))
+                .or(() -> catalog().read(view -> StreamTables.leaseSinceReset(view, stream, cursor)));
     }
 
     private boolean isStream(ResourceId resource) {

@@ -3,6 +3,7 @@ package io.sluice.node.machine.stream;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ArchivedShard;
@@ -47,6 +48,9 @@ final class GroupLeases {
     private final SortedMap<Integer, ShardLease> stored = new TreeMap<>();
     private final SortedMap<Integer, ShardLease> leases = new TreeMap<>();
 
+    /** The newest of any lease. The last lease is never dropped, and a restart renews it. */
+    private long cursorId;
+
     GroupLeases(View view, ResourceId stream, ConsumerGroup group) {
         this.stream = stream;
         this.group = group;
@@ -61,6 +65,8 @@ final class GroupLeases {
                 .forEach(shard -> mapped.put(shard.index(), shard)));
         stored(view, stream, group).forEach(lease -> stored.put(lease.shard(), lease));
         leases.putAll(stored);
+        this.cursorId =
+                stored.values().stream().mapToLong(ShardLease::cursorId).max().orElse(0);
         if (!hasArchive) {
             mapped.keySet().forEach(shard -> leases.computeIfAbsent(shard, ShardLease::unread));
         }
@@ -95,7 +101,7 @@ final class GroupLeases {
 
     void moveTo(List<ShardPosition> positions) {
         if (hasArchive && !leases.isEmpty()) {
-            reachedShards().forEach(shard -> leases.computeIfAbsent(shard.index(), ShardLease::unread));
+            reachedShards().forEach(shard -> leases.computeIfAbsent(shard.index(), this::unread));
         }
         // A lease beyond the last one would skip the archived shards in between.
         int last = leases.isEmpty() ? Integer.MAX_VALUE : leases.lastKey();
@@ -104,6 +110,27 @@ final class GroupLeases {
                 .forEach(to -> leases.computeIfAbsent(to.shard(), ShardLease::unread));
         positions.forEach(to ->
                 change(to.shard(), lease -> released(lease).withNext(to.next()).withPlan(Optional.empty())));
+    }
+
+    /**
+     * A queue skips the records before its cursor. So the shards that a reset has moved get cursors that no queue has
+     * yet, named like a new group by the version of the stream.
+     */
+    void renewCursors(List<ShardPosition> moved, ApplyContext context) {
+        if (context.moment().format() < Format.CURSORS_AFTER_RESETS
+                || pipe().filter(Pipe::fillsQueue).isEmpty()) {
+            return;
+        }
+        StreamDefinition definition =
+                view.get(StreamTables.DEFINITIONS, new Keys.OfResource(stream)).orElseThrow();
+        DefinitionRules.save(stream, definition, context);
+        cursorId = definition.version();
+        moved.forEach(to -> change(to.shard(), lease -> lease.withCursorId(cursorId)));
+    }
+
+    /** After a restart, an archived shard may have been delivered under earlier cursors. */
+    private ShardLease unread(int shard) {
+        return ShardLease.unread(shard).withCursorId(cursorId);
     }
 
     void inherit(long former, long member) {
@@ -123,7 +150,7 @@ final class GroupLeases {
         Set<Integer> unfinished = new TreeSet<>();
         List<ShardLease> all = new ArrayList<>();
         for (ShardPlacement shard : hasArchive ? reachedShards() : mapped.values()) {
-            ShardLease lease = leases.getOrDefault(shard.index(), ShardLease.unread(shard.index()));
+            ShardLease lease = leases.getOrDefault(shard.index(), unread(shard.index()));
             if (shard.parents().stream().anyMatch(unfinished::contains)) {
                 lease = lease.unowned(LeaseState.WAITING);
             } else if (lease.state() == LeaseState.WAITING) {
@@ -173,9 +200,12 @@ final class GroupLeases {
     }
 
     private boolean callsHandler() {
+        return pipe().flatMap(Pipe::handler).isPresent();
+    }
+
+    private Optional<Pipe> pipe() {
         return group.name().startsWith(Pipe.GROUP_PREFIX)
-                && view.get(StreamTables.PIPES, new Keys.TextIn(stream, group.name()))
-                        .flatMap(Pipe::handler)
-                        .isPresent();
+                ? view.get(StreamTables.PIPES, new Keys.TextIn(stream, group.name()))
+                : Optional.empty();
     }
 }

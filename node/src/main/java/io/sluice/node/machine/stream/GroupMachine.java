@@ -273,6 +273,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
             leases.moveTo(command.positions());
+            leases.renewCursors(command.positions(), context);
             return leases.store(group.members(), context);
         });
     }
@@ -282,6 +283,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
             leases.restartAt(command.positions());
+            leases.renewCursors(command.positions(), context);
             return leases.store(group.members(), context);
         });
     }

@@ -114,6 +114,11 @@ public record Pipe(
                 || isOf(ResourceKind.CHANNEL);
     }
 
+    /** Whether it brings records or their references to a queue, which keeps a {@link Cursor} for each shard. */
+    public boolean fillsQueue() {
+        return !fromQueue && !leavesCluster();
+    }
+
     /** Whether both have a handler, both a queue, both pull or both push. */
     public boolean hasKindOf(Pipe other) {
         return handler.isPresent() == other.handler.isPresent()
@@ -260,7 +265,9 @@ public record Pipe(
     /**
      * A delivery cursor that a queue keeps for one shard of a pipe.
      *
-     * @param aggregated whether it counts the user records within aggregated records, and not whole records
+     * @param group the id of the pipe's consumer group, or since a reset the {@link ShardLease#cursorId}
+     * @param aggregated whether it counts the user records of aggregates and the parts of large records, and not whole
+     *     records
      */
     public record Cursor(long group, int shard, boolean aggregated) {
         /** Room for the user records of one record. */

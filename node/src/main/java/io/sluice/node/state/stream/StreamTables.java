@@ -21,7 +21,9 @@ import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.View;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The tables of streams. */
 public final class StreamTables {
@@ -164,5 +166,17 @@ public final class StreamTables {
     /** AWS neither deletes such a stream nor makes it provisioned. */
     public static boolean hasQueuesOrChannels(View view, ResourceId stream) {
         return readers(view, stream, ResourceKind.STREAM_QUEUE) + readers(view, stream, ResourceKind.CHANNEL) > 0;
+    }
+
+    /** The lease to which a reset has given this cursor. Reads all leases of the stream. */
+    public static Optional<ShardLease> leaseSinceReset(View view, ResourceId stream, Pipe.Cursor cursor) {
+        List<ShardLease> found = new ArrayList<>();
+        view.scan(LEASES, new Keys.InLine(stream, 0, 0), new Keys.InLine(stream, -1L, 0), (key, lease) -> {
+            if (lease.shard() == cursor.shard() && lease.cursorId() == cursor.group()) {
+                found.add(lease);
+            }
+            return found.isEmpty();
+        });
+        return found.stream().findFirst();
     }
 }

@@ -58,8 +58,8 @@ public final class QueueSink implements Sink<ShardRecord> {
 
     @Override
     public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
-        Pipe.Cursor cursor = new Pipe.Cursor(
-                context.shards().groupId(), SequenceNumber.of(records.get(0)).shard());
+        Pipe.Cursor cursor =
+                context.shards().cursorOf(SequenceNumber.of(records.get(0)).shard());
         CompletableFuture<LocatedResource> found = services.listedQueue(pipe.account(), pipe.queueName());
         CompletableFuture<LocatedResource> target =
                 failedNanos.isPresent() ? found.thenCompose(services::withRoom) : found;

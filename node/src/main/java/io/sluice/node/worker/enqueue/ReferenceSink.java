@@ -76,8 +76,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
     public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
         List<RecordReference> references =
                 records.stream().map(RecordReference::to).toList();
-        Pipe.Cursor cursor =
-                new Pipe.Cursor(context.shards().groupId(), references.get(0).shard());
+        Pipe.Cursor cursor = context.shards().cursorOf(references.get(0).shard());
         sent.run();
         delivering++;
         return BackingQueue.RECORDS

@@ -11,6 +11,7 @@ import io.sluice.node.edge.stream.group.SessionPeer;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.stream.BatchPlan;
+import io.sluice.node.model.stream.Pipe;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -83,9 +84,13 @@ public final class ShardFollower implements SessionPeer {
         return !shards.isEmpty();
     }
 
-    /** Known once a shard is assigned. */
-    public long groupId() {
-        return session().groupId();
+    /** For a page that is handed to the sink now. A source drops the pages of a lease that has ended. */
+    public Pipe.Cursor cursorOf(int shard) {
+        return shards.values().stream()
+                .filter(one -> one.cursor.shard() == shard)
+                .findFirst()
+                .orElseThrow()
+                .cursor;
     }
 
     public void tick() {
@@ -168,6 +173,7 @@ public final class ShardFollower implements SessionPeer {
     /** One shard under one lease. Once that has ended, its methods change nothing. */
     public final class Shard {
         private final Lease lease;
+        private final Pipe.Cursor cursor;
         private final ShardRetries retries = new ShardRetries();
         private Reader reader = page -> {};
 
@@ -179,6 +185,7 @@ public final class ShardFollower implements SessionPeer {
 
         private Shard(Lease lease) {
             this.lease = lease;
+            this.cursor = session().cursor(lease);
         }
 
         public Lease lease() {

@@ -179,6 +179,21 @@ final class TabletCutsTest {
     }
 
     @Test
+    void aPipeThatWasResetLosesNothingEither() {
+        ResourceId stream = createStream();
+        catalog.apply(new ConsumerCommand.CreatePipe(new Pipe(stream, "0", "s", "p", "q", ""), List.of()));
+        long cursorId =
+                catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().version();
+        catalog.apply(new ConsumerCommand.Reset(stream, "pipe:p", List.of(new ShardPosition(1, 2))));
+        long cursor = new Pipe.Cursor(cursorId, 1).number();
+
+        cuts.completeDelivery(RECEIVER, deliver(stream, 1, cursor));
+        cuts.completeDelivery(RECEIVER, deliver(stream, 2, cursor));
+
+        assertThat(messages()).as("only what is before the checkpoint").isEqualTo(1);
+    }
+
+    @Test
     void handlersArePausedAndPipesToQueuesAreNot() {
         ResourceId stream = createStream();
         catalog.apply(new ConsumerCommand.CreatePipe(new Pipe(stream, "0", "s", "p", "q", ""), List.of()));

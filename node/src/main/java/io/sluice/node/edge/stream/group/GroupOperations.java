@@ -26,9 +26,11 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
@@ -81,9 +83,30 @@ record GroupOperations(GroupServices services, PipeResources resources) {
         checkName(request.getGroupName());
         CompletableFuture<?> permitted = request.getGroupName().startsWith(Pipe.GROUP_PREFIX)
                 ? permitPipeReset(
-                        call, request.getStreamName(), request.getGroupName().substring(Pipe.GROUP_PREFIX.length()))
+                                call,
+                                request.getStreamName(),
+                                request.getGroupName().substring(Pipe.GROUP_PREFIX.length()))
+                        .thenCompose(allowed -> requireRepeatable(call, request))
                 : CompletableFuture.allOf();
         return permitted.thenCompose(done -> resetPermitted(call, request));
+    }
+
+    /** Until the upgrade is finalized, a pipe keeps its cursors, and its queue would ignore all earlier records. */
+    private CompletableFuture<Void> requireRepeatable(ApiCall call, ResetConsumerGroupRequest request) {
+        if (services.routing().format(TabletId.CATALOG) >= Format.CURSORS_AFTER_RESETS) {
+            return CompletableFuture.allOf();
+        }
+        return resetPermitted(call, request.toBuilder().setDryRun(true).build())
+                .thenAcceptBoth(
+                        services.pipes(call),
+                        (preview, pipes) -> StreamErrors.require(
+                                preview.getShardsList().stream().allMatch(shard -> shard.getRepeatedRecords() == 0)
+                                        || pipes.stream()
+                                                .noneMatch(pipe -> pipe.fillsQueue()
+                                                        && pipe.account().equals(call.account())
+                                                        && pipe.sourceName().equals(request.getStreamName())
+                                                        && pipe.group().equals(request.getGroupName())),
+                                "A pipe to a queue can be reset backwards only after 'sluice cluster finalize'."));
     }
 
     /** A reset skips records or sends earlier ones, so it needs the permissions to change the pipe and to read. */

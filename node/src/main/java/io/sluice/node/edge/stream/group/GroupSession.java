@@ -16,6 +16,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -77,9 +78,9 @@ public final class GroupSession {
         return join.member().id();
     }
 
-    /** Known once a shard is assigned. */
-    public long groupId() {
-        return groupId;
+    /** Where a queue notes what it has got under a lease that this member holds. */
+    public Pipe.Cursor cursor(Lease lease) {
+        return held(lease).orElseThrow().cursor(groupId);
     }
 
     public LocatedResource stream() {

@@ -9,6 +9,7 @@ import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.BatchPlan;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class OwnedShard {
     private final int index;
     private final Lease lease;
     private final long first;
+    private final long cursorId;
     private final Optional<BatchPlan> inheritedPlan;
     private long next;
     private boolean polled;
@@ -35,6 +37,7 @@ final class OwnedShard {
         this.index = stored.shard();
         this.lease = leaseOf(stored);
         this.first = stored.next();
+        this.cursorId = stored.cursorId();
         this.next = stored.next();
         this.inheritedPlan = stored.plan();
     }
@@ -52,6 +55,10 @@ final class OwnedShard {
 
     Optional<BatchPlan> inheritedPlan() {
         return inheritedPlan;
+    }
+
+    Pipe.Cursor cursor(long groupId) {
+        return new Pipe.Cursor(cursorId == 0 ? groupId : cursorId, index);
     }
 
     ShardPosition position() {
