@@ -169,6 +169,11 @@ public final class SluiceClient implements AutoCloseable {
         return encryption;
     }
 
+    /** The pause after a restore. */
+    public RestoreClient restore() {
+        return new RestoreClient(calls);
+    }
+
     /** The store of tiered records. */
     public TierClient tier() {
         return tier;

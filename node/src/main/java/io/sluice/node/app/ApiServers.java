@@ -24,6 +24,7 @@ import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
 import io.sluice.node.edge.admin.EncryptionEndpoint;
 import io.sluice.node.edge.admin.PlacementEndpoint;
+import io.sluice.node.edge.admin.RestorePause;
 import io.sluice.node.edge.admin.RoleEndpoint;
 import io.sluice.node.edge.admin.TierEndpoint;
 import io.sluice.node.edge.bucket.BucketRoute;
@@ -408,6 +409,7 @@ final class ApiServers {
                         running.logEnds(),
                         running.tablets().copies(),
                         running.lastBackup(),
+                        new RestorePause(running.router(), running.tablets()),
                         deadlineNanos -> restoreNeeds(running, access, tier, deadlineNanos),
                         binder,
                         executor));

@@ -190,6 +190,8 @@ final class Node {
         readiness.note(running.serving()::notice);
         readiness.note(() -> running.serving().stalled().notice());
         readiness.note(running.serving()::damageNotice);
+        readiness.note(() ->
+                running.router().origin().filter(CatalogReply.Origin::paused).map(paused -> Recovery.PAUSED));
     }
 
     private FitnessWatch newFitnessWatch(DataDir dataDir) {
@@ -273,7 +275,8 @@ final class Node {
     private void recover(DataDir dataDir, RestoreNetwork network) throws StartException {
         readiness.startWaitsFor(() -> Optional.of("replaying a backup"));
         try {
-            new Recovery(dataDir.path(), members, NodeSettings.store(config.storage()), network).runIfStaged();
+            new Recovery(dataDir.path(), members, NodeSettings.store(config.storage()), network, Clock.systemUTC())
+                    .runIfStaged();
         } catch (IOException | UncheckedIOException | StoreFailure | LaterFormatException e) {
             throw new StartException(ExitCode.DATA_DIR, "cannot restore: " + e.getMessage(), e);
         }

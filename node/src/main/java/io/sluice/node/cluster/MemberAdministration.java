@@ -98,7 +98,8 @@ public final class MemberAdministration {
             }
         }
         tablets(deadlineNanos)
-                .forEach(tablet -> execute(tablet, new TabletCommand.RaiseFormat(Format.NEWEST), deadlineNanos));
+                .forEach(tablet -> execute(
+                        tablet, new TabletCommand.RaiseFormat(Format.NEWEST, router.downtimes()), deadlineNanos));
         return Format.NEWEST;
     }
 

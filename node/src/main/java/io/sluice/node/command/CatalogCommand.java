@@ -55,6 +55,8 @@ public sealed interface CatalogCommand extends Command {
 
         R abandonTablet(AbandonTablet command, T context);
 
+        R endRestorePause(EndRestorePause command, T context);
+
         R setEncryptionKeys(SetEncryptionKeys command, T context);
 
         R reserveDedicated(ReserveDedicated command, T context);
@@ -277,6 +279,19 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.reserveDedicated(this, context);
+        }
+    }
+
+    /** Lets topics call their outside endpoints, for which they wait after a restore. Idempotent. */
+    record EndRestorePause() implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.HARMLESS_RESTORES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.endRestorePause(this, context);
         }
     }
 

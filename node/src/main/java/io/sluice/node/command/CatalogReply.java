@@ -1,6 +1,8 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Downtimes;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -100,10 +102,16 @@ public sealed interface CatalogReply extends Reply {
     /** The members. Epoch 0 and none if they have never changed. */
     record Members(Membership membership) implements CatalogReply {}
 
-    /** Each mask holds from its start to the next start, in unsigned order. Before the first, the mask is 0. */
-    record IdMasks(List<Long> starts, List<Long> masks) implements CatalogReply {
+    /**
+     * What makes a resource's message ids and sequence numbers differ from those of other clusters. Each mask holds
+     * from its start to the next start, in unsigned order. Before the first, the mask is 0.
+     */
+    record IdMasks(
+            List<Long> starts,
+            List<Long> masks,
+            @Proto(inline = true) Epochs epochs) implements CatalogReply {
         public static final int BITS = 58;
-        public static final IdMasks NONE = new IdMasks(List.of(), List.of());
+        public static final IdMasks NONE = new IdMasks(List.of(), List.of(), Epochs.NONE);
 
         public IdMasks {
             starts = List.copyOf(starts);
@@ -119,8 +127,15 @@ public sealed interface CatalogReply extends Reply {
         }
     }
 
-    /** The cluster that this one was restored from; empty if none is known. */
-    record Origin(String clusterId) implements CatalogReply {}
+    /**
+     * How this cluster was restored.
+     *
+     * @param clusterId the cluster that it was restored from; empty if none is known
+     * @param paused whether topics still wait with their outside deliveries
+     */
+    record Origin(String clusterId, @Proto(inline = true) Downtimes downtimes, boolean paused) implements CatalogReply {
+        public static final Origin NONE = new Origin("", Downtimes.NONE, false);
+    }
 
     /** The tablet is not abandoned yet: repeat the command from this resource on. */
     record Abandoning(ResourceId next) implements CatalogReply {}

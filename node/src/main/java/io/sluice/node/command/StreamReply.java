@@ -1,6 +1,8 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Downtimes;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
@@ -20,8 +22,13 @@ import java.util.TreeMap;
 @Proto("stream")
 public sealed interface StreamReply extends Reply {
 
-    /** The definition of a stream. */
-    record Described(StreamDefinition definition, List<ShardPlacement> shards) implements StreamReply {
+    /** The definition of a stream. The epochs come only with the shards. */
+    record Described(
+            StreamDefinition definition,
+            List<ShardPlacement> shards,
+            @Proto(inline = true) Downtimes downtimes,
+            @Proto(inline = true) Epochs epochs)
+            implements StreamReply {
         public Described {
             shards = List.copyOf(shards);
         }

@@ -3,6 +3,7 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryTarget;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -125,8 +126,14 @@ public sealed interface TabletCommand extends Command {
      * Raises the tablet to a later {@link io.sluice.node.model.Format}, which applies from the next entry on and is
      * never lowered. Earlier releases do not know this command and stop at it. So it is proposed only after every
      * member has reported that it supports the format.
+     *
+     * @param downtimes those of the cluster, which a new tablet learns here; a tablet keeps its own if they are newer
      */
-    record RaiseFormat(int format) implements TabletCommand {
+    record RaiseFormat(int format, @Proto(inline = true) Downtimes downtimes) implements TabletCommand {
+        public RaiseFormat(int format) {
+            this(format, Downtimes.NONE);
+        }
+
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.raiseFormat(this, context);

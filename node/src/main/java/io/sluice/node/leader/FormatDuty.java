@@ -102,7 +102,7 @@ public final class FormatDuty {
         var unused = router.execute(
                         tablet,
                         RequestId.NONE,
-                        new TabletCommand.RaiseFormat(format),
+                        new TabletCommand.RaiseFormat(format, router.downtimes()),
                         System.nanoTime() + TimeUnit.SECONDS.toNanos(STEP_SECONDS),
                         OptionalLong.empty())
                 .join();

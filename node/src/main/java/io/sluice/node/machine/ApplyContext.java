@@ -3,6 +3,7 @@ package io.sluice.node.machine;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.machine.work.CleanupBudget;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -32,7 +33,9 @@ public final class ApplyContext {
     private final LocalDelivery local;
     private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
+    private final Downtimes downtimes;
     private int nextFormat;
+    private Downtimes nextDowntimes;
 
     /** Delivers messages to the resources of this tablet. */
     interface LocalDelivery {
@@ -40,7 +43,9 @@ public final class ApplyContext {
         boolean arrive(OutboxMessage message, TabletId from, ApplyContext context);
     }
 
-    ApplyContext(Moment moment, Tx tx, LocalDelivery local) {
+    ApplyContext(Moment moment, Downtimes downtimes, Tx tx, LocalDelivery local) {
+        this.downtimes = downtimes;
+        this.nextDowntimes = downtimes;
         this.local = local;
         this.moment = moment;
         this.tx = tx;
@@ -55,6 +60,15 @@ public final class ApplyContext {
     /** Log time in epoch milliseconds. */
     public long nowMillis() {
         return moment.millis();
+    }
+
+    public Downtimes downtimes() {
+        return downtimes;
+    }
+
+    /** The time by which things expire, see {@link Downtimes}. */
+    public long runningMillis() {
+        return downtimes.runningMillis(moment.millis());
     }
 
     public Tx tx() {
@@ -150,6 +164,17 @@ public final class ApplyContext {
     /** Puts a later format into force from the next entry on. */
     void raiseFormat(int format) {
         nextFormat = format;
+    }
+
+    /** Puts downtimes into force from the next entry on, if they have a restore that the tablet does not know. */
+    void learn(Downtimes told) {
+        if (told.downtimes().size() > nextDowntimes.downtimes().size()) {
+            nextDowntimes = told;
+        }
+    }
+
+    Downtimes nextDowntimes() {
+        return nextDowntimes;
     }
 
     int nextFormat() {

@@ -64,7 +64,8 @@ public final class TabletMachine implements Machine {
         CountingTx tx = new CountingTx(rows);
         AppliedRow before = row(tx);
         long millis = Math.max(before.millis(), entry.stampMillis());
-        ApplyContext context = new ApplyContext(new Moment(index, millis, before.format()), tx, tablet::arrive);
+        ApplyContext context =
+                new ApplyContext(new Moment(index, millis, before.format()), before.downtimes(), tx, tablet::arrive);
 
         List<Reply> replies = new ArrayList<>(entry.items().size());
         window.begin(index, millis);
@@ -72,7 +73,10 @@ public final class TabletMachine implements Machine {
             replies.add(answer(item, context));
         }
         window.end(tx, before.format());
-        tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(term, index, millis, context.nextFormat()));
+        tx.put(
+                TabletTables.APPLIED,
+                new Keys.Only(),
+                new AppliedRow(term, index, millis, context.nextFormat(), context.nextDowntimes()));
         format = context.nextFormat();
         return new ApplyResult(replies, context.effects(), tx.work());
     }
@@ -80,7 +84,10 @@ public final class TabletMachine implements Machine {
     @Override
     public void skip(Tx tx, long term, long index) {
         AppliedRow before = row(tx);
-        tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(term, index, before.millis(), before.format()));
+        tx.put(
+                TabletTables.APPLIED,
+                new Keys.Only(),
+                new AppliedRow(term, index, before.millis(), before.format(), before.downtimes()));
     }
 
     @Override

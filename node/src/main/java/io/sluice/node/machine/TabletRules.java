@@ -129,6 +129,7 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
     @Override
     public Reply raiseFormat(TabletCommand.RaiseFormat command, ApplyContext context) {
         Format.requireKnown(command.format());
+        context.learn(command.downtimes());
         if (command.format() > context.nextFormat()) {
             context.raiseFormat(command.format());
             context.tx()

@@ -140,6 +140,9 @@ public final class Format {
     /** A send can name a former idempotency key, so that a link's key can name its source and its content. */
     public static final int FORMER_KEYS = SIXTEENTH;
 
+    /** A restored cluster has {@link Downtimes}, {@link Epochs} and a pause. */
+    public static final int HARMLESS_RESTORES = SIXTEENTH;
+
     /** New plans of a delivery send every value that can be misread under the error prefix. */
     public static final int STRICT_VALUES = SIXTEENTH;
 

@@ -27,6 +27,8 @@ public enum TableId {
     PLACEMENT(24, false),
     ENCRYPTION_KEYS(25, false),
     ORIGIN(26, false),
+    EPOCHS(170, false),
+    RESTORE_PAUSE(171, false),
     ACCOUNTS(27, false),
     COUNTED_RESOURCES(28, false),
     /** Queue settings by queue. */

@@ -68,6 +68,7 @@ final class AgeingTest {
                     TableId.PLACEMENT,
                     TableId.ENCRYPTION_KEYS,
                     TableId.ORIGIN,
+                    TableId.RESTORE_PAUSE,
                     TableId.COUNTED_RESOURCES),
             "a row for each node or tablet",
             List.of(TableId.NODES, TableId.TABLETS, TableId.OUTBOX_LANES, TableId.INBOX),
@@ -84,7 +85,7 @@ final class AgeingTest {
                     TableId.ITEM_TABLES,
                     TableId.ITEM_TABLE_SETTINGS),
             "a row for each restore of a resource",
-            List.of(TableId.ID_MASKS),
+            List.of(TableId.ID_MASKS, TableId.EPOCHS),
             "a row for each subscription and day",
             List.of(TableId.BACKLOG_CLEANUPS));
 

@@ -95,6 +95,7 @@ class AddsDataTest {
             "SetMembers",
             "SetPlacement",
             "SetEncryptionKeys",
+            "EndRestorePause",
             "PlanObject",
             "CommitObject",
             "TrimTiered",

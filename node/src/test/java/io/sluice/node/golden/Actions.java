@@ -7,6 +7,8 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.Downtimes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
@@ -43,6 +45,18 @@ final class Actions {
         this.schedules = new ScheduleActions(queues);
         this.groups = new GroupActions(queues);
         this.delivery = new DeliveryActions(queues);
+    }
+
+    /** Such as {@code down=10s-100h,101h-200h}. */
+    private static Downtimes downtimes(ScriptLine line) {
+        Downtimes all = Downtimes.NONE;
+        for (String span : line.list("down")) {
+            String[] ends = span.split("-", 2);
+            all = all.and(
+                    Stage.BEGIN_MILLIS + ScriptLine.duration(ends[0]),
+                    Stage.BEGIN_MILLIS + ScriptLine.duration(ends[1]));
+        }
+        return all;
     }
 
     Optional<Query> query(ScriptLine line) {
@@ -111,6 +125,7 @@ final class Actions {
             case "policy" -> new QueueCommand.ReplacePolicy(queue(line), line.text("from"), line.text("to"));
             case "drop" -> new TabletCommand.DropResource(queue(line));
             case "raise" -> new TabletCommand.RaiseFormat(line.number("format", 0));
+            case "restored" -> new TabletCommand.RaiseFormat(Format.NEWEST, downtimes(line));
             case "sweep" -> new TabletCommand.Sweep(queue(line));
             default ->
                 moves.command(line)

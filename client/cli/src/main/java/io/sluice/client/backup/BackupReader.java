@@ -109,7 +109,8 @@ public final class BackupReader {
         for (Path path : contents(staging)) {
             DirectoryStore.sync(path);
         }
-        RestorePlan.Builder plan = RestorePlan.newBuilder();
+        Instant restored = time.orElse(Instant.ofEpochMilli(point.getMillis()));
+        RestorePlan.Builder plan = RestorePlan.newBuilder().setPointMillis(restored.toEpochMilli());
         if (part.count() > 1) {
             plan.setParts(parts).setPart(part.index());
         }
@@ -121,7 +122,7 @@ public final class BackupReader {
                         .setUntilMillis(time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE))
                         .build()
                         .toByteArray());
-        return time.orElse(Instant.ofEpochMilli(point.getMillis()));
+        return restored;
     }
 
     private int tabletCount(Instant last) throws IOException {

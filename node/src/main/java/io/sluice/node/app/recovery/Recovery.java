@@ -22,6 +22,7 @@ import io.sluice.node.storage.rocks.StoreConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +38,10 @@ import org.slf4j.LoggerFactory;
  * cluster's nodes out, and the new secret voids its receipts. The staged files are not changed, so an interrupted
  * recovery begins again.
  */
-public record Recovery(Path dataDir, Members members, StoreConfig store, RestoreNetwork network) {
+public record Recovery(Path dataDir, Members members, StoreConfig store, RestoreNetwork network, Clock clock) {
+    public static final String PAUSED =
+            "this cluster was restored, and calls nothing outside until somebody runs 'sluice backup resume'";
+
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
     public void runIfStaged() throws IOException {
@@ -79,6 +83,7 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
                 if (!plan.getAlone()) {
                     retireUnusedKeys(tablets, restorers);
                 }
+                begin(plan, tablets, restorers, engine);
                 for (ReplayedTablet tablet : tablets.values()) {
                     tablet.finish();
                 }
@@ -92,6 +97,22 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
         }
         StoreFiles.sync(replicas());
         Formation.refound(dataDir, founding.clusterId(), members.self(), founding.membership());
+    }
+
+    /** Comes last, so that the time of the replay does not age the data either. */
+    private void begin(
+            RestorePlan plan, SortedMap<Integer, ReplayedTablet> tablets, Restorers restorers, StoreEngine engine)
+            throws IOException {
+        long ownMillis =
+                tablets.values().stream().mapToLong(ReplayedTablet::millis).reduce(plan.getPointMillis(), Math::max);
+        long pointMillis = latest(restorers.union("point", Set.of(Long.toString(ownMillis))));
+        long nowMillis = latest(restorers.union("now", Set.of(Long.toString(clock.millis()))));
+        restorers.run("refounded", tablets, engine, cuts -> cuts.begin(pointMillis, nowMillis));
+        LOG.warn(PAUSED);
+    }
+
+    private static long latest(Set<String> times) {
+        return times.stream().mapToLong(Long::parseLong).max().orElseThrow();
     }
 
     /** Otherwise deleting a former key would void every backup since its activation, whatever they hold. */

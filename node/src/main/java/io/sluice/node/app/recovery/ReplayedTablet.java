@@ -88,6 +88,11 @@ final class ReplayedTablet implements TabletCuts.Tablet, AutoCloseable {
         }
     }
 
+    /** The log time of the last entry. */
+    long millis() {
+        return read(machine::applied).millis();
+    }
+
     int generation() {
         return Generation.of(read(machine::applied).term());
     }

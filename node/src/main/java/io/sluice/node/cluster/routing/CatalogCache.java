@@ -34,6 +34,7 @@ public final class CatalogCache {
     private final AtomicLong changes = new AtomicLong();
 
     private volatile @Nullable Described described;
+    private volatile CatalogReply.@Nullable Origin origin;
 
     /** The cluster, as it was read after this entry. */
     private record Described(long index, CatalogReply.Cluster cluster) {}
@@ -87,6 +88,17 @@ public final class CatalogCache {
 
     public Placement placement() {
         return cluster().map(CatalogReply.Cluster::placement).orElse(Placement.INITIAL);
+    }
+
+    /** How the cluster was restored; empty until this node has had the catalog. */
+    public Optional<CatalogReply.Origin> origin() {
+        CatalogReply.Origin known = origin;
+        // Only the pause changes within a cluster, and only by its end.
+        if ((known == null || known.paused()) && cluster().isPresent()) {
+            tablets.queryStale(TabletId.CATALOG, new CatalogQuery.GetOrigin(), CatalogReply.Origin.class)
+                    .ifPresent(read -> origin = read);
+        }
+        return Optional.ofNullable(origin);
     }
 
     /** The masks of a resource's message ids, which never change within a cluster. Throws before it is known. */

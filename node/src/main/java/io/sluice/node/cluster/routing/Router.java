@@ -5,6 +5,7 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
@@ -66,6 +67,16 @@ public interface Router {
 
     /** Looks up an active resource in this node's own replica of the catalog, which may lag. */
     Optional<CatalogReply.Placed> known(ResourceName name);
+
+    /** See {@link CatalogCache#origin}. */
+    default Optional<CatalogReply.Origin> origin() {
+        return Optional.of(CatalogReply.Origin.NONE);
+    }
+
+    /** Those of the cluster; none until this node has had the catalog. */
+    default Downtimes downtimes() {
+        return origin().map(CatalogReply.Origin::downtimes).orElse(Downtimes.NONE);
+    }
 
     /** See {@link CatalogCache#idMasks}. */
     default CatalogReply.IdMasks idMasks(ResourceId resource) {

@@ -164,6 +164,11 @@ public final class TabletRouter implements Router {
     }
 
     @Override
+    public Optional<CatalogReply.Origin> origin() {
+        return catalog.origin();
+    }
+
+    @Override
     public CatalogReply.IdMasks idMasks(ResourceId resource) {
         return catalog.idMasks(resource);
     }

@@ -38,6 +38,8 @@ public record AdminBinder(Authenticator callers, AuditLog.Gate audit, CallDeadli
             "ListTablets",
             "ListEncryptionKeys",
             "ListNodes",
+            "DescribeRestore",
+            "ListNodes",
             "DescribeTier",
             "ListNodes",
             "ListTierObjects",

@@ -49,6 +49,7 @@ public record BackupEndpoint(
         LogEnds ends,
         ReplicaCopies copies,
         LastBackup last,
+        RestorePause pause,
         LongFunction<RestoreNeeds> needsByDeadline,
         AdminBinder binder,
         Executor executor)
@@ -69,6 +70,13 @@ public record BackupEndpoint(
         binder.blocking(service, BackupServiceGrpc.getVerifySnapshotMethod(), executor, this::verify);
         binder.blocking(
                 service, BackupServiceGrpc.getRecordBackupMethod(), executor, (call, request) -> last.record(request));
+        binder.blocking(
+                service, BackupServiceGrpc.getDescribeRestoreMethod(), executor, (call, request) -> pause.describe());
+        binder.blocking(
+                service,
+                BackupServiceGrpc.getResumeAfterRestoreMethod(),
+                executor,
+                (call, request) -> pause.resume(call.deadlineNanos()));
         return service.build();
     }
 

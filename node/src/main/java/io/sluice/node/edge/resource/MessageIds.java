@@ -33,6 +33,11 @@ public final class MessageIds {
         return toUuid(masked(queue, sequence), sequence).toString();
     }
 
+    /** The sequence number of a message of a FIFO queue or topic, which jumps at a restore. */
+    public String sequenceNumber(ResourceId resource, long sequence) {
+        return SequenceNumbers.of(masks.apply(resource).epochs().at(sequence), sequence);
+    }
+
     /** An id that no message of the queue gets. A restored copy of the queue has another. */
     public String ofQueue(ResourceId queue) {
         return of(queue, Long.MAX_VALUE);

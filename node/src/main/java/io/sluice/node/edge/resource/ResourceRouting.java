@@ -15,6 +15,7 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.RequestIdErrors;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -81,7 +82,7 @@ public class ResourceRouting {
         if (dedicatedTablets == 0) {
             return execute(call, TabletId.CATALOG, id, reserve);
         }
-        Command raise = new TabletCommand.RaiseFormat(format(TabletId.CATALOG));
+        Command raise = new TabletCommand.RaiseFormat(format(TabletId.CATALOG), downtimes());
         return execute(
                         call,
                         TabletId.CATALOG,
@@ -90,6 +91,10 @@ public class ResourceRouting {
                 .thenCompose(reply -> reply instanceof CatalogReply.Placed placed
                         ? execute(call, placed.tablet(), RequestId.NONE, raise).thenApply(raised -> reply)
                         : CompletableFuture.completedFuture(reply));
+    }
+
+    public Downtimes downtimes() {
+        return router.downtimes();
     }
 
     /** A page of the caller's resources of a kind, if the caller may list them. */

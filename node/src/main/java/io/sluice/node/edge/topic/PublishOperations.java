@@ -65,7 +65,8 @@ final class PublishOperations {
             return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
                     .thenApply(numbers -> PublishResponse.newBuilder()
                             .setMessageId(routing.messageIds().of(topic.id(), numbers.get(0)))
-                            .setSequenceNumber(Publications.sequenceNumber(topic.isFifo(), numbers.get(0)))
+                            .setSequenceNumber(Publications.sequenceNumber(
+                                    topic.isFifo(), routing.messageIds(), topic.id(), numbers.get(0)))
                             .build());
         });
     }
@@ -118,7 +119,8 @@ final class PublishOperations {
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)
                         .setMessageId(routing.messageIds().of(topic.id(), numbers.get(i)))
-                        .setSequenceNumber(Publications.sequenceNumber(topic.isFifo(), numbers.get(i)));
+                        .setSequenceNumber(Publications.sequenceNumber(
+                                topic.isFifo(), routing.messageIds(), topic.id(), numbers.get(i)));
             }
             return response.build();
         });

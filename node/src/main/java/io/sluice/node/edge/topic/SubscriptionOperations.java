@@ -155,7 +155,8 @@ record SubscriptionOperations(
         }
         SubscriptionSecrets.Token token = SubscriptionSecrets.Token.parse(given)
                 .filter(parsed -> routing.format(parsed.tablet()) >= Format.THIRD
-                        && parsed.millis() > clockMillis.getAsLong() - Limits.CONFIRMATION_MILLIS)
+                        && parsed.millis()
+                                > routing.downtimes().before(clockMillis.getAsLong(), Limits.CONFIRMATION_MILLIS))
                 .orElseThrow(() -> TopicErrors.invalid("Token"));
         boolean authenticated =
                 !call.caller().identity().isAnonymous() && Boolean.parseBoolean(request.getAuthenticateOnUnsubscribe());

@@ -5,9 +5,12 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.catalog.IdMaskRules;
 import io.sluice.node.machine.catalog.MemberRules;
+import io.sluice.node.machine.part.StoredEpochs;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.Downtimes;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -19,8 +22,10 @@ import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
+import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.model.stream.StreamRevision;
+import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
@@ -64,6 +69,9 @@ public final class TabletCuts {
             QueueTables.STATES,
             TopicTables.STATES,
             StreamTables.HOSTED);
+
+    /** The last error of a pipe that a restore has paused, and no user. */
+    public static final String PAUSE_REASON = "paused by a restore";
 
     private static final Keys.Only ONLY = new Keys.Only();
 
@@ -148,7 +156,7 @@ public final class TabletCuts {
         resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
         tablets.forEach(TabletCuts::skipRevisions);
         tablets.forEach(TabletCuts::forgetProgress);
-        pauseOutsidePipes();
+        pauseOutsideCalls();
         ClusterRow old = cluster();
         catalog().write(tx -> {
             tx.put(
@@ -180,17 +188,61 @@ public final class TabletCuts {
         tablets.forEach(tablet -> maskNewMessages(tablet, cluster));
     }
 
-    /** The old cluster may still run, and deliver the same items to the same handlers and buckets. */
-    private void pauseOutsidePipes() {
+    /**
+     * The last step: nothing has aged from the restore point until now, and sequence numbers go on in a new epoch.
+     *
+     * @param pointMillis the restore point; no tablet has a later entry
+     */
+    public void begin(long pointMillis, long nowMillis) {
+        Downtimes downtimes = catalog().read(TabletTables::downtimes).and(pointMillis, nowMillis);
+        long millis = downtimes.restoredMillis();
+        for (Tablet tablet : tablets) {
+            for (Keys.OfResource queue : resources(tablet, QueueTables.STATES)) {
+                long next = get(tablet, QueueTables.STATES, queue).orElseThrow().nextSequence();
+                beginEpoch(queue, new Epochs.Start(0, next, millis));
+            }
+            for (Keys.OfResource topic : resources(tablet, TopicTables.STATES)) {
+                beginEpoch(
+                        topic,
+                        new Epochs.Start(
+                                0, journal(topic.resource()).orElseThrow().next(), millis));
+            }
+            tablet.apply(new TabletCommand.RaiseFormat(Format.NEWEST, downtimes));
+        }
+        resources(catalog(), StreamTables.DEFINITIONS).forEach(stream -> beginEpochOfShards(stream, millis));
+    }
+
+    /** The old cluster may have made further shards too. */
+    private void beginEpochOfShards(Keys.OfResource stream, long millis) {
+        ResourceId id = stream.resource();
+        int nextShard = 0;
+        for (Keys.InResource key :
+                keys(catalog(), StreamTables.SHARDS, new Keys.InResource(id, 0), new Keys.InResource(id, -1L))) {
+            ShardPlacement shard = get(catalog(), StreamTables.SHARDS, key).orElseThrow();
+            if (shard.closedMillis() == Long.MAX_VALUE) {
+                beginEpoch(stream, new Epochs.Start(shard.index(), Math.max(1, shardEnd(id, shard.index())), millis));
+            }
+            nextShard = shard.index() + 1;
+        }
+        beginEpoch(stream, new Epochs.Start(nextShard, 0, millis));
+    }
+
+    private void beginEpoch(Keys.OfResource resource, Epochs.Start start) {
+        catalog().write(tx -> StoredEpochs.add(tx, resource.resource(), start));
+    }
+
+    /** The old cluster may still run, and deliver the same items to the same endpoints, handlers and buckets. */
+    private void pauseOutsideCalls() {
+        catalog().write(tx -> tx.put(CatalogTables.RESTORE_PAUSE, ONLY, EmptyRow.MARK));
         for (Keys.TextIn key : keys(
                 catalog(),
                 StreamTables.PIPES,
                 new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
                 new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
             get(catalog(), StreamTables.PIPES, key)
-                    .filter(Pipe::leavesCluster)
-                    .ifPresent(pipe -> catalog()
-                            .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, "paused by a restore"))));
+                    .filter(pipe -> pipe.leavesCluster() && !pipe.paused())
+                    .ifPresent(pipe ->
+                            catalog().write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, PAUSE_REASON))));
         }
     }
 

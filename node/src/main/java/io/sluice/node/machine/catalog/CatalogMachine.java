@@ -284,6 +284,14 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     }
 
     @Override
+    public Reply endRestorePause(CatalogCommand.EndRestorePause command, ApplyContext context) {
+        if (context.tx().get(CatalogTables.RESTORE_PAUSE, ONLY).isPresent()) {
+            context.tx().delete(CatalogTables.RESTORE_PAUSE, ONLY);
+        }
+        return Reply.Done.DONE;
+    }
+
+    @Override
     public Reply setEncryptionKeys(CatalogCommand.SetEncryptionKeys command, ApplyContext context) {
         EncryptionKeys stored =
                 context.tx().get(CatalogTables.ENCRYPTION_KEYS, ONLY).orElse(EncryptionKeys.NONE);

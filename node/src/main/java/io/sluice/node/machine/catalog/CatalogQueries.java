@@ -179,12 +179,15 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
 
     @Override
     public Reply getOrigin(CatalogQuery.GetOrigin query, ReadContext context) {
-        return new CatalogReply.Origin(new String(
-                context.view()
-                        .get(CatalogTables.ORIGIN, new Keys.Only())
-                        .orElse(Bytes.EMPTY)
-                        .array(),
-                StandardCharsets.UTF_8));
+        return new CatalogReply.Origin(
+                new String(
+                        context.view()
+                                .get(CatalogTables.ORIGIN, new Keys.Only())
+                                .orElse(Bytes.EMPTY)
+                                .array(),
+                        StandardCharsets.UTF_8),
+                context.downtimes(),
+                context.view().get(CatalogTables.RESTORE_PAUSE, new Keys.Only()).isPresent());
     }
 
     @Override

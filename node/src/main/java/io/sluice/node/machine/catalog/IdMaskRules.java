@@ -4,6 +4,8 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.machine.part.StoredEpochs;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -60,11 +62,15 @@ public final class IdMaskRules {
         }
         SortedMap<Long, Long> masks = stored(view, resource);
         masks.putIfAbsent(0L, reply(initial).at(resource.value()));
-        return reply(masks);
+        return reply(masks, StoredEpochs.get(view, resource));
     }
 
     private static CatalogReply.IdMasks reply(SortedMap<Long, Long> masks) {
-        return new CatalogReply.IdMasks(List.copyOf(masks.keySet()), List.copyOf(masks.values()));
+        return reply(masks, Epochs.NONE);
+    }
+
+    private static CatalogReply.IdMasks reply(SortedMap<Long, Long> masks, Epochs epochs) {
+        return new CatalogReply.IdMasks(List.copyOf(masks.keySet()), List.copyOf(masks.values()), epochs);
     }
 
     private static SortedMap<Long, Long> stored(View view, ResourceId resource) {

@@ -76,8 +76,10 @@ final class ExpiredItems {
         if (!expiry.startsWith(Item.NUMBER)) {
             return false;
         }
-        BigDecimal ageSeconds =
-                BigDecimal.valueOf(context.nowMillis(), 3).subtract(new BigDecimal(expiry.substring(1)));
-        return ageSeconds.signum() > 0 && ageSeconds.compareTo(BigDecimal.valueOf(AGE_SECONDS_MAX)) < 0;
+        BigDecimal seconds = new BigDecimal(expiry.substring(1));
+        BigDecimal ageSeconds = BigDecimal.valueOf(context.nowMillis(), 3).subtract(seconds);
+        return ageSeconds.signum() > 0
+                && ageSeconds.compareTo(BigDecimal.valueOf(AGE_SECONDS_MAX)) < 0
+                && context.downtimes().postponed(seconds.movePointRight(3).longValue()) <= context.nowMillis();
     }
 }

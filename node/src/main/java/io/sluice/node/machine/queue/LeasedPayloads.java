@@ -15,6 +15,7 @@ import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.Rank;
+import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class LeasedPayloads {
                 row.origin(),
                 row.movedAs(),
                 one.unseen(),
-                history.endMillis(),
+                history.isLimited() ? TabletTables.downtimes(view).logMillis(history.endMillis()) : 0,
                 state.map(MessageStateRow::rank).orElse(Rank.PLAIN).priority());
     }
 

@@ -59,7 +59,7 @@ public final class QueueInbox implements OutboxRules {
         }
         Optional<QueueLedger> home = QueueLedger.of(context, message.from());
         // A message that became a dead letter because its own time to live was over is not returned, but dropped.
-        if (refused && home.isPresent() && !message.snapshot().history().isOver(context.nowMillis())) {
+        if (refused && home.isPresent() && !message.snapshot().history().isOver(context.runningMillis())) {
             giveBack(message, home.get(), context);
         }
         if (!message.isDeadLetter()) {

@@ -164,7 +164,8 @@ final class DefinitionRules {
             }
             int next = revision.layout() + 1;
             ShardPlan plan = new ShardPlan(context.tx(), stream, next);
-            plan.forgetClosedBefore(context.nowMillis() - definition.retentionMillis() - FORGET_DELAY_MILLIS);
+            plan.forgetClosedBefore(context.downtimes()
+                    .before(context.nowMillis(), definition.retentionMillis() + FORGET_DELAY_MILLIS));
             if (change.apply(plan) instanceof Reply.Rejected rejected) {
                 return rejected;
             }

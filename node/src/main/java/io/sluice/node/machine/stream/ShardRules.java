@@ -6,6 +6,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Generation;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -47,8 +48,8 @@ final class ShardRules {
     static Reply open(StreamCommand.Open command, ApplyContext context) {
         Optional<HostedShardsRow> before = find(context.tx(), command.stream());
         if (before.isEmpty() || before.get().revision() < command.revision()) {
-            long expiredBeforeMillis =
-                    before.map(row -> row.horizonMillis(context.nowMillis())).orElse(0L);
+            long expiredBeforeMillis = before.map(row -> row.horizonMillis(context.nowMillis(), context.downtimes()))
+                    .orElse(0L);
             long oldestMillis = before.map(HostedShardsRow::oldestMillis).orElse(Long.MAX_VALUE);
             save(
                     command.stream(),
@@ -136,7 +137,7 @@ final class ShardRules {
 
     /** Trims the shard with the oldest record. The next sweep follows at once if more is due. */
     static void trim(ResourceId stream, HostedShardsRow hosted, ApplyContext context) {
-        long horizonMillis = hosted.horizonMillis(context.nowMillis());
+        long horizonMillis = hosted.horizonMillis(context.nowMillis(), context.downtimes());
         List<Journal> journals = hosted.shards().stream()
                 .map(shard -> new Journal(context.tx(), stream, shard))
                 .toList();
@@ -161,20 +162,22 @@ final class ShardRules {
         return new StreamReply.Position(journal.first(), context.nowMillis());
     }
 
-    static long dueMillis(HostedShardsRow hosted) {
-        return hosted.uploads().stream().mapToLong(Upload::expiresMillis).reduce(trimMillis(hosted), Math::min);
+    static long dueMillis(HostedShardsRow hosted, Downtimes downtimes) {
+        return hosted.uploads().stream()
+                .mapToLong(Upload::expiresMillis)
+                .reduce(trimMillis(hosted, downtimes), Math::min);
     }
 
-    private static long trimMillis(HostedShardsRow hosted) {
+    private static long trimMillis(HostedShardsRow hosted, Downtimes downtimes) {
         long oldestMillis = hosted.oldestMillis();
         if (oldestMillis == Long.MAX_VALUE || oldestMillis < hosted.expiredBeforeMillis()) {
             return oldestMillis;
         }
-        return oldestMillis + hosted.retentionMillis() + TRIM_DELAY_MILLIS;
+        return downtimes.after(oldestMillis, hosted.retentionMillis() + TRIM_DELAY_MILLIS);
     }
 
     static void save(ResourceId stream, HostedShardsRow hosted, ApplyContext context) {
         context.tx().put(StreamTables.HOSTED, new Keys.OfResource(stream), hosted);
-        context.due(stream, dueMillis(hosted));
+        context.due(stream, dueMillis(hosted, context.downtimes()));
     }
 }

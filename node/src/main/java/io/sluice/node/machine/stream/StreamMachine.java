@@ -216,7 +216,7 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
             return true;
         });
         context.view().scan(StreamTables.HOSTED, Keys.OfResource.FIRST, Keys.OfResource.END, (key, hosted) -> {
-            consumer.accept(new Effect.Due(key.resource(), ShardRules.dueMillis(hosted)));
+            consumer.accept(new Effect.Due(key.resource(), ShardRules.dueMillis(hosted, context.downtimes())));
             return true;
         });
     }

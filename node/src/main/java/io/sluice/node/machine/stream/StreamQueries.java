@@ -6,6 +6,8 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.machine.part.StoredEpochs;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
@@ -38,7 +40,10 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                 view,
                 query.stream(),
                 definition -> new StreamReply.Described(
-                        definition, query.withShards() ? ShardPlan.stored(view, query.stream()) : List.of()));
+                        definition,
+                        query.withShards() ? ShardPlan.stored(view, query.stream()) : List.of(),
+                        context.downtimes(),
+                        query.withShards() ? StoredEpochs.get(view, query.stream()) : Epochs.NONE));
     }
 
     @Override
@@ -57,7 +62,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     @Override
     public Reply read(StreamQuery.Read query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
-            long horizonMillis = hosted.horizonMillis(context.nowMillis());
+            long horizonMillis = hosted.horizonMillis(context.nowMillis(), context.downtimes());
             ShardBlocks blocks = new ShardBlocks(context.view(), query.stream(), query.shard());
             Optional<TierBlock> tiered = blocks.find(query.from(), horizonMillis, journal);
             if (tiered.isPresent()) {
@@ -167,7 +172,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     public Reply lag(StreamQuery.Lag query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             Optional<TierBlock> tiered = new ShardBlocks(context.view(), query.stream(), query.shard())
-                    .find(query.from(), hosted.horizonMillis(context.nowMillis()), journal);
+                    .find(query.from(), hosted.horizonMillis(context.nowMillis(), context.downtimes()), journal);
             if (tiered.isPresent()) {
                 long from = Math.max(query.from(), tiered.get().first());
                 return new StreamReply.Lag(
@@ -175,7 +180,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                         journal.next() - from,
                         context.nowMillis() - tiered.get().firstMillis());
             }
-            long horizonMillis = hosted.horizonMillis(context.nowMillis());
+            long horizonMillis = hosted.horizonMillis(context.nowMillis(), context.downtimes());
             long first = Math.min(journal.next(), Math.max(query.from(), journal.first()));
             // Most readers are near the end, and need no search of the whole shard.
             if (first < journal.next() && journal.millisOf(first) < horizonMillis) {

@@ -17,6 +17,7 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.state.stream.TieredShardRow;
+import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -154,7 +155,7 @@ final class TierRules {
     /** All records of a shard that is gone have expired. */
     private static long horizonMillis(ShardBlocks blocks, long nowMillis) {
         return ShardArchive.hostedWith(blocks.view(), blocks.stream(), blocks.shard())
-                .map(hosted -> hosted.horizonMillis(nowMillis))
+                .map(hosted -> hosted.horizonMillis(nowMillis, TabletTables.downtimes(blocks.view())))
                 .orElse(Long.MAX_VALUE);
     }
 

@@ -168,7 +168,8 @@ final class Backlog {
             done.forEach(delivery -> payloads.release(tx, delivery));
         } else {
             List<OutboundDelivery> expired = failed(0, rowsMax).stream()
-                    .filter(failed -> failed.dueMillis() + Limits.FAILED_KEPT_MILLIS < context.nowMillis())
+                    .filter(failed -> context.downtimes().after(failed.dueMillis(), Limits.FAILED_KEPT_MILLIS)
+                            < context.nowMillis())
                     .toList();
             expired.forEach(this::forget);
             done = expired.stream().map(failed -> key(failed.number())).toList();
@@ -203,7 +204,7 @@ final class Backlog {
         count(0, 1, delivery);
         if (context.moment().format() >= Format.SIXTH) {
             // One cleanup for the failures of a day.
-            scheduleCleanup(((context.nowMillis() + Limits.FAILED_KEPT_MILLIS) / DAY_MILLIS + 1) * DAY_MILLIS, 0);
+            scheduleCleanup(((context.runningMillis() + Limits.FAILED_KEPT_MILLIS) / DAY_MILLIS + 1) * DAY_MILLIS, 0);
         }
         // One large failure can displace a thousand small ones. What this one leaves, the next failures displace.
         long after = 0;

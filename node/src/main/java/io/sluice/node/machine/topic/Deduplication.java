@@ -61,6 +61,7 @@ final class Deduplication {
 
     private Optional<DeduplicationRow> expired(long number) {
         return tx.get(TopicTables.DEDUPLICATION_LOG, topic.key(number))
-                .filter(row -> row.millis() + Limits.FIFO_MEMORY_MILLIS <= context.nowMillis());
+                .filter(row ->
+                        context.downtimes().after(row.millis(), Limits.FIFO_MEMORY_MILLIS) <= context.nowMillis());
     }
 }

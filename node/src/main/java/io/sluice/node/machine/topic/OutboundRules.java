@@ -65,7 +65,7 @@ record OutboundRules(StoredTopic topic, ApplyContext context) {
     void cleanUp() {
         for (int left = context.cleanup().limit(); left > 0; ) {
             Optional<Keys.Due> due =
-                    topic.nextCleanup(context.tx()).filter(next -> next.dueMillis() <= context.nowMillis());
+                    topic.nextCleanup(context.tx()).filter(next -> next.dueMillis() <= context.runningMillis());
             if (due.isEmpty()) {
                 return;
             }

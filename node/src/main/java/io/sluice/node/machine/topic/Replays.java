@@ -36,7 +36,7 @@ record Replays(StoredTopic topic, ApplyContext context) {
         boolean resumes = version.replayUntilMillis() == Long.MAX_VALUE;
         long first = archive.seek(Math.max(
                 version.replayFromMillis(),
-                context.nowMillis() - topic.settings().archiveMillis()));
+                context.downtimes().before(context.nowMillis(), topic.settings().archiveMillis())));
         tx.put(
                 TopicTables.REPLAYS,
                 topic.key(version.id()),

@@ -4,6 +4,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -14,6 +15,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicRow;
 import io.sluice.node.state.topic.TopicStateRow;
 import io.sluice.node.state.topic.TopicTables;
@@ -113,14 +115,16 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
     private long dueMillis(View view, LongUnaryOperator postponeTrim) {
         StoredTopic now = find(view, id).orElseThrow();
         Journal archive = archive(view);
+        Downtimes downtimes = TabletTables.downtimes(view);
         long forget = view.get(TopicTables.DEDUPLICATION_LOG, key(now.state.deduplicationFloor()))
-                .map(oldest -> oldest.millis() + Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS)
+                .map(oldest ->
+                        downtimes.after(oldest.millis(), Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS))
                 .orElse(Long.MAX_VALUE);
         long trim = archive.isEmpty()
                 ? Long.MAX_VALUE
-                : archive.oldestMillis() + now.settings().archiveMillis() + TRIM_DELAY_MILLIS;
+                : downtimes.after(archive.oldestMillis(), now.settings().archiveMillis() + TRIM_DELAY_MILLIS);
         return Stream.concat(nextExpiry(view).stream(), nextCleanup(view).stream())
-                .map(Keys.Due::dueMillis)
+                .map(due -> downtimes.logMillis(due.dueMillis()))
                 .reduce(Math.min(forget, postponeTrim.applyAsLong(trim)), Math::min);
     }
 

@@ -161,7 +161,7 @@ final class SubscriptionRules {
     void expireUnconfirmed() {
         for (int i = 0; i < EXPIRED_MAX; i++) {
             topic.nextExpiry(tx)
-                    .filter(due -> due.dueMillis() <= context.nowMillis())
+                    .filter(due -> due.dueMillis() <= context.runningMillis())
                     .ifPresent(due -> {
                         context.cleanup().spend(CLEANUP_ITEMS_PER_EXPIRY);
                         unsubscribe(due.number());
@@ -186,7 +186,7 @@ final class SubscriptionRules {
                 before.with(SubscriptionVersion.AUTHENTICATED, "false")
                         .with(
                                 SubscriptionVersion.EXPIRY,
-                                Long.toString(context.nowMillis() + Limits.CONFIRMATION_MILLIS)));
+                                Long.toString(context.runningMillis() + Limits.CONFIRMATION_MILLIS)));
         topic.scheduleSweep(context);
         return after;
     }

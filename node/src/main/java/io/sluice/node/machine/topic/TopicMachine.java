@@ -243,8 +243,10 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
             new Deduplication(topic, context).forgetExpired();
             new SubscriptionRules(topic, context).expireUnconfirmed();
             new OutboundRules(topic, context).cleanUp();
-            long horizonMillis =
-                    Math.min(context.nowMillis() - topic.settings().archiveMillis(), topic.replayedFromMillis(context));
+            long horizonMillis = Math.min(
+                    context.downtimes()
+                            .before(context.nowMillis(), topic.settings().archiveMillis()),
+                    topic.replayedFromMillis(context));
             topic.archive(context.tx()).expire(context.tx(), horizonMillis, context.cleanup());
             topic.scheduleSweep(context);
             if (topic.state().deleted()) {

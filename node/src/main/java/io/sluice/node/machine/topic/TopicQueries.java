@@ -36,7 +36,10 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         topic.journal().next() - topic.journal().first(),
                         Math.max(
                                 topic.state().archiveMillis(),
-                                context.nowMillis() - topic.settings().archiveMillis())));
+                                context.downtimes()
+                                        .before(
+                                                context.nowMillis(),
+                                                topic.settings().archiveMillis()))));
     }
 
     @Override

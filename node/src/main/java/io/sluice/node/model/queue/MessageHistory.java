@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Additional data about a message: its own lifetime, its consumer and its failed receives. Most messages have none.
  *
- * @param endMillis log time at which the message's own lifetime ends; 0 if only the queue's retention applies
+ * @param endMillis running time at which the message's own lifetime ends; 0 if only the queue's retention applies
  * @param holder name that the consumer holding the lease gave; empty if there is none
  * @param failed failed receives, oldest first; the newest {@link Limits#ATTEMPTS_KEPT_MAX}
  * @param unseen leases that were returned before any handler saw the message. They do not count as receives, but their
@@ -41,8 +41,8 @@ public record MessageHistory(
     }
 
     /** True if the message's own lifetime has ended. */
-    public boolean isOver(long nowMillis) {
-        return endMillis != 0 && endMillis <= nowMillis;
+    public boolean isOver(long runningMillis) {
+        return endMillis != 0 && endMillis <= runningMillis;
     }
 
     /** Copy with this lease holder; empty for none. */

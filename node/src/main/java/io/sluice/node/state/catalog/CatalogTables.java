@@ -1,6 +1,7 @@
 package io.sluice.node.state.catalog;
 
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
@@ -81,6 +82,13 @@ public final class CatalogTables {
     /** The id of the cluster that this one was restored from, in UTF-8; absent if none, or before format 10. */
     public static final Table<Keys.Only, Bytes> ORIGIN = new Table<>(TableId.ORIGIN, Keys.ONLY, RowCodec.BYTES);
 
+    /** When the cluster was restored, by resource, shard and the first number since; see {@link Epochs}. */
+    public static final Table<Keys.InLine, Long> EPOCHS = new Table<>(TableId.EPOCHS, Keys.IN_LINE, RowCodec.NUMBER);
+
+    /** Has a row from a restore on, until an operator lets topics call their outside endpoints. */
+    public static final Table<Keys.Only, EmptyRow> RESTORE_PAUSE =
+            new Table<>(TableId.RESTORE_PAUSE, Keys.ONLY, EmptyRow.CODEC);
+
     /** The accounts that have resources or a quota, and the default quota, by id. */
     public static final Table<Keys.Text, AccountState> ACCOUNTS =
             new Table<>(TableId.ACCOUNTS, Keys.TEXT, ProtobufRowCodec.of(CODEC.account()));
@@ -106,6 +114,8 @@ public final class CatalogTables {
             PLACEMENT,
             ENCRYPTION_KEYS,
             ORIGIN,
+            EPOCHS,
+            RESTORE_PAUSE,
             ACCOUNTS,
             COUNTED_RESOURCES);
 

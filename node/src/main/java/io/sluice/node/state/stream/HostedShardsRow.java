@@ -1,5 +1,6 @@
 package io.sluice.node.state.stream;
 
+import io.sluice.node.model.Downtimes;
 import java.util.List;
 
 /**
@@ -31,8 +32,8 @@ public record HostedShardsRow(
     }
 
     /** Records that arrived before this log time have expired. */
-    public long horizonMillis(long nowMillis) {
-        return Math.max(expiredBeforeMillis, nowMillis - retentionMillis);
+    public long horizonMillis(long nowMillis, Downtimes downtimes) {
+        return Math.max(expiredBeforeMillis, downtimes.before(nowMillis, retentionMillis));
     }
 
     /** For a shard of this tablet. One that is not listed is archived. */

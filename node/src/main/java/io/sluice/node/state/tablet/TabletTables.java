@@ -1,5 +1,6 @@
 package io.sluice.node.state.tablet;
 
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Generation;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
@@ -49,6 +50,10 @@ public final class TabletTables {
             List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT, EXECUTED_REQUESTS);
 
     private TabletTables() {}
+
+    public static Downtimes downtimes(View view) {
+        return view.get(APPLIED, new Keys.Only()).map(AppliedRow::downtimes).orElse(Downtimes.NONE);
+    }
 
     /** The first outbox sequence and record number of this tablet's generation; 1 unless it was ever abandoned. */
     public static long firstNumber(View view) {

@@ -8,6 +8,7 @@ import io.sluice.node.edge.topic.settings.PlatformArn;
 import io.sluice.node.edge.topic.settings.PlatformCredentials;
 import io.sluice.node.edge.topic.settings.Push;
 import io.sluice.node.edge.topic.settings.Sms;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.worker.outbound.Answer;
@@ -61,7 +62,9 @@ record MobileSender(SendingTopic topic, Subscriber subscriber) {
 
     CompletableFuture<Answer> push(OutboundMessage message) {
         PlatformArn device = PlatformArn.ofStored(destination(message));
-        long ageSeconds = Math.max(0, topic.parts().clockMillis().getAsLong() - message.millis()) / 1000;
+        Downtimes downtimes = topic.parts().router().downtimes();
+        long runningMillis = downtimes.runningMillis(topic.parts().clockMillis().getAsLong());
+        long ageSeconds = Math.max(0, runningMillis - downtimes.runningMillis(message.millis())) / 1000;
         Optional<Long> secondsLeft =
                 timeToLiveSeconds(device.platform(), message).map(seconds -> seconds - ageSeconds);
         if (secondsLeft.orElse(0L) < 0) {

@@ -155,8 +155,8 @@ final class OpenedMessage implements Fanout.Message {
         NotificationRecord.Builder fields = NotificationRecord.newBuilder().setTopicArn(topic.arn());
         if (!form.bare) {
             fields.setMessageId(id())
-                    .setSequenceNumber(
-                            Publications.sequenceNumber(topic.settings().isFifo(), stored.first()))
+                    .setSequenceNumber(Publications.sequenceNumber(
+                            topic.settings().isFifo(), topic.messageIds(), topic.id(), stored.first()))
                     .setMillis(stored.millis())
                     .setReplayed(replayed);
         }

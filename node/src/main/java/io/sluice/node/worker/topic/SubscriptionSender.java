@@ -109,7 +109,12 @@ final class SubscriptionSender implements Sender {
 
     @Override
     public boolean isPaused() {
-        return topic.parts().clockMillis().getAsLong() < pausedUntilMillis;
+        return topic.parts().clockMillis().getAsLong() < pausedUntilMillis
+                || topic.parts()
+                        .router()
+                        .origin()
+                        .map(CatalogReply.Origin::paused)
+                        .orElse(true);
     }
 
     @Override
@@ -141,7 +146,7 @@ final class SubscriptionSender implements Sender {
     }
 
     private boolean isHopeless(OutboundDelivery delivery, long nowMillis) {
-        return delivery.dueMillis() < nowMillis - OVERDUE_MAX.toMillis()
+        return delivery.dueMillis() < topic.parts().router().downtimes().before(nowMillis, OVERDUE_MAX.toMillis())
                 && failingSinceMillis.get() < nowMillis - FAILING_MAX.toMillis();
     }
 

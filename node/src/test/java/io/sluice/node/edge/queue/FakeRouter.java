@@ -35,6 +35,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** A cluster in memory: one catalog, one data tablet, replies kept by request id, polls parked. */
 public final class FakeRouter implements Router {
+    /** What the node knows of a restore. */
+    public volatile Optional<CatalogReply.Origin> origin = Optional.of(CatalogReply.Origin.NONE);
+
     static final TabletId DATA = new TabletId(3);
 
     private final SortedMap<ResourceName, CatalogReply.Placed> names = new TreeMap<>();
@@ -156,6 +159,11 @@ public final class FakeRouter implements Router {
         for (Poll poll : List.copyOf(polls)) {
             poll.reply().complete(missing());
         }
+    }
+
+    @Override
+    public Optional<CatalogReply.Origin> origin() {
+        return origin;
     }
 
     @Override

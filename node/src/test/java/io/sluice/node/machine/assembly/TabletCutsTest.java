@@ -11,7 +11,9 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
@@ -24,6 +26,7 @@ import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.DeliveryTarget;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -52,6 +55,7 @@ import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.stream.StreamTables;
+import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +65,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -302,6 +307,67 @@ final class TabletCutsTest {
         assertThat(ids.of(TOPIC, 100)).isNotEqualTo(published);
     }
 
+    @Test
+    void sequenceNumbersOfQueuesAndTopicsJumpAtEachRestore() {
+        MessageIds ids =
+                new MessageIds(resource -> (CatalogReply.IdMasks) catalog.query(new CatalogQuery.GetIdMasks(resource)));
+        receiver.apply(new QueueCommand.Send(QUEUE, List.of(new Outgoing(Bytes.EMPTY, 1, OptionalLong.empty()))));
+        sender.write(tx -> new Journal(tx, TOPIC, 0).skip(tx));
+        String saved = ids.sequenceNumber(QUEUE, 1);
+        String highest = ids.sequenceNumber(QUEUE, 1_000_000_000);
+
+        for (long nowMillis : List.of(1_800_000_000_000L, 1_800_000_010_000L)) {
+            cuts.begin(1, nowMillis);
+
+            for (ResourceId resource : List.of(QUEUE, TOPIC)) {
+                assertThat(ids.sequenceNumber(resource, 1)).isEqualTo(saved);
+                assertThat(ids.sequenceNumber(resource, 2))
+                        .isGreaterThan(highest)
+                        .hasSize(20);
+            }
+            highest = ids.sequenceNumber(QUEUE, 1_000_000_000);
+        }
+    }
+
+    @Test
+    void everyTabletLearnsEachDowntime() {
+        cuts.begin(10, 100);
+        cuts.begin(200, 150);
+
+        assertThat(List.of(catalog, sender, receiver))
+                .extracting(tablet -> tablet.read(TabletTables::downtimes))
+                .containsOnly(Downtimes.NONE.and(10, 100).and(200, 200));
+    }
+
+    @Test
+    void topicsWaitUntilThePauseIsEnded() {
+        assertThat(origin().paused()).isFalse();
+        refound();
+        assertThat(origin().paused()).isTrue();
+        catalog.apply(new CatalogCommand.EndRestorePause());
+        assertThat(origin().paused()).isFalse();
+    }
+
+    @Test
+    void aPipeThatAUserHasPausedIsNotTakenForOneThatTheRestoreHas() {
+        catalog.apply(new ConsumerCommand.CreatePipe(handlerOfTheQueue().withState(true, "broken"), List.of()));
+
+        refound();
+
+        assertThat(pipes()).extracting(Pipe::lastError).containsExactly("broken");
+    }
+
+    @Test
+    void anItemWhoseDateFellIntoTheDowntimeKeepsTheTimeThatWasLeft() {
+        Downtimes downtimes = Downtimes.NONE.and(10, 100).and(102, 200);
+
+        assertThat(Stream.of(10L, 11L, 15L, 201L).map(downtimes::postponed)).containsExactly(10L, 101L, 203L, 201L);
+    }
+
+    private CatalogReply.Origin origin() {
+        return (CatalogReply.Origin) catalog.query(new CatalogQuery.GetOrigin());
+    }
+
     private ResourceId createStream() {
         ResourceId stream = new ResourceId(3);
         List.of(
@@ -374,6 +440,10 @@ final class TabletCutsTest {
         private final MemoryStore store = new MemoryStore();
         private final Machine machine = Machines.create();
         private long index;
+
+        Reply query(Query query) {
+            return read(view -> machine.query(view, query, 1));
+        }
 
         <V> Optional<V> row(Table<Keys.OfResource, V> table, ResourceId id) {
             return read(view -> view.get(table, new Keys.OfResource(id)));

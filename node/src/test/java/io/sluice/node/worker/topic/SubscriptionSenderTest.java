@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.queue.FakeRouter;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -40,6 +42,7 @@ final class SubscriptionSenderTest {
 
     private final ProviderClients providers =
             new ProviderClients(NoProviders.CONFIG, new AddressGuard(List.of("127.0.0.1/32")));
+    private final FakeRouter router = new FakeRouter();
     private final AtomicInteger requests = new AtomicInteger();
     private volatile int status = 200;
     private HttpServer endpoint;
@@ -63,6 +66,15 @@ final class SubscriptionSenderTest {
     void stop() {
         providers.close();
         endpoint.stop(0);
+    }
+
+    @Test
+    void nothingIsSentAfterARestoreOrBeforeTheNodeKnowsOfNone() {
+        assertThat(sender.isPaused()).isFalse();
+        router.origin = Optional.empty();
+        assertThat(sender.isPaused()).isTrue();
+        router.origin = Optional.of(new CatalogReply.Origin("original", Downtimes.NONE, true));
+        assertThat(sender.isPaused()).isTrue();
     }
 
     @Test
@@ -107,7 +119,7 @@ final class SubscriptionSenderTest {
 
     private Sender sender(String protocol, String address) {
         DeliveryParts parts = new DeliveryParts(
-                new FakeRouter(),
+                router,
                 "us-east-1",
                 "",
                 Optional.empty(),

@@ -1,6 +1,7 @@
 package io.sluice.client.cli.admin;
 
 import io.sluice.api.v1.BackupManifest;
+import io.sluice.api.v1.DescribeRestoreResponse;
 import io.sluice.client.backup.BackupJob;
 import io.sluice.client.backup.BackupNeeds;
 import io.sluice.client.backup.BackupReader;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The verbs for backups. Only {@code create} needs a cluster. */
+/** The verbs for backups. Listing, verifying and restoring need no cluster. */
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
@@ -45,7 +46,8 @@ import picocli.CommandLine.Spec;
             BackupCommands.Create.class,
             BackupCommands.ListBackups.class,
             BackupCommands.Verify.class,
-            BackupCommands.Restore.class
+            BackupCommands.Restore.class,
+            BackupCommands.Resume.class
         })
 public final class BackupCommands {
     private BackupCommands() {}
@@ -340,9 +342,43 @@ public final class BackupCommands {
                                         + (share.count() == 1
                                                 ? "; start its node, and the others with empty data directories"
                                                 : "; restore the other parts from the same backup and time,"
-                                                        + " then start all nodes"));
+                                                        + " then start all nodes")
+                                        + ". They call nothing outside until 'sluice backup resume'");
                 return ExitCode.OK;
             }
+        }
+    }
+
+    @Command(
+            name = "resume",
+            mixinStandardHelpOptions = true,
+            description = "Lets a restored cluster call the outside world: web hooks, mail, SMS, push, handlers, links"
+                    + " and buckets. Stop the original first.")
+    static final class Resume implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                client.restore().resume();
+                out.print(() -> Map.of("resumed", true), () -> "nothing is paused by a restore any more");
+            });
+        }
+
+        /** Empty if nothing waits. */
+        static String advice(DescribeRestoreResponse restore) {
+            List<String> paused = new ArrayList<>();
+            if (restore.getTopicsPaused()) {
+                paused.add("all web hooks, emails, SMS and pushes");
+            }
+            if (restore.getPausedPipes() > 0) {
+                paused.add(restore.getPausedPipes() + " of the handlers, links, delivery streams and channels");
+            }
+            return paused.isEmpty()
+                    ? ""
+                    : "\n\npaused by a restore: " + String.join(", and ", paused)
+                            + "; run 'sluice backup resume' once the original has stopped";
         }
     }
 

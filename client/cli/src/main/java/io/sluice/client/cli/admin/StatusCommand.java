@@ -1,5 +1,6 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.DescribeRestoreResponse;
 import io.sluice.client.ClusterInfo;
 import io.sluice.client.EncryptionClient;
 import io.sluice.client.TabletInfo;
@@ -32,6 +33,9 @@ public final class StatusCommand implements Callable<Integer> {
     /** Nodes that understand this format can describe their tier. */
     private static final int TIER_FORMAT = 10;
 
+    /** Nodes that understand this format can describe a restore. */
+    private static final int RESTORE_FORMAT = 16;
+
     @Mixin
     private Cluster cluster;
 
@@ -54,12 +58,18 @@ public final class StatusCommand implements Callable<Integer> {
                     nodes.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= TIER_FORMAT)
                             ? client.tier().describe()
                             : new TierClient.Info("", "", "", List.of(), List.of());
+            DescribeRestoreResponse restore =
+                    nodes.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= RESTORE_FORMAT)
+                            ? client.restore().describe()
+                            : DescribeRestoreResponse.getDefaultInstance();
+            String paused = BackupCommands.Resume.advice(restore);
             out.print(
-                    () -> object(nodes, tablets, placement, keys, tier),
+                    () -> object(nodes, tablets, placement, keys, tier, !paused.isEmpty()),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + unfitNodes(nodes)
                             + freeSpace(nodes) + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets)
+                            + paused
                             + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
@@ -211,12 +221,14 @@ public final class StatusCommand implements Callable<Integer> {
             List<TabletInfo> tablets,
             PlacementView placement,
             List<EncryptionClient.Key> keys,
-            TierClient.Info tier) {
+            TierClient.Info tier,
+            boolean pausedByRestore) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("cluster_id", cluster.clusterId());
         object.put("aws_access", cluster.awsAccess());
         object.put("ready", Readiness.of(cluster, tablets).ready());
         object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
+        object.put("paused_by_restore", pausedByRestore);
         object.put("warming_up", cluster.warmingUp());
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
         object.put("placement", placement.object());

@@ -14,7 +14,6 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.browse.BrowseEntry;
@@ -69,7 +68,7 @@ final class BrowsedMessages {
         DeadLetterDetails.of(one.origin()).ifPresent(message::setDeadLetter);
         message.setPriority(one.priority());
         if (Names.isFifo(queue.name().name())) {
-            message.setSequenceNumber(SequenceNumbers.of(one.sequence()));
+            message.setSequenceNumber(ids.sequenceNumber(queue.id(), one.sequence()));
         }
         for (AttributeRecord attribute : payload.getAttributesList()) {
             message.putMessageAttributes(attribute.getName(), value(attribute));

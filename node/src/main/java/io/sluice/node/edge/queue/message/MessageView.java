@@ -95,7 +95,7 @@ public final class MessageView {
                 .setReceiptHandle(receipts.seal(queue, received.sequence(), received.lease()))
                 .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
                 .setBodyBytes(payload.getBody());
-        system.write(received, payload, locatedQueue.name(), addresses, ids, message);
+        system.write(received, payload, locatedQueue, addresses, ids, message);
         system.writeCopyTerms(received, clockMillis, message);
         if (!filter.isNone() && payload.getAttributesCount() > 0) {
             writeAttributes(payload.getAttributesList(), message);

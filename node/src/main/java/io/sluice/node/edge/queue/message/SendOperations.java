@@ -20,7 +20,6 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.SequenceNumbers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -120,7 +119,7 @@ public final class SendOperations {
         QueueReply.SentOne one = (QueueReply.SentOne) reply;
         return new Stored(
                 routing.messageIds().of(queue.id(), one.sequence()),
-                queue.isFifo() ? SequenceNumbers.of(one.sequence()) : "",
+                queue.isFifo() ? routing.messageIds().sequenceNumber(queue.id(), one.sequence()) : "",
                 one.replayed());
     }
 

@@ -5,8 +5,8 @@ import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.MessageIds;
-import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
@@ -96,7 +96,7 @@ final class SystemAttributes {
     void write(
             ReceivedOne received,
             PayloadRecord payload,
-            ResourceName queue,
+            LocatedResource queue,
             QueueAddresses addresses,
             MessageIds ids,
             Message.Builder message) {
@@ -121,7 +121,8 @@ final class SystemAttributes {
         if (deadLetterSource) {
             received.origin()
                     .filter(origin -> !origin.source().equals(MessageOrigin.NO_QUEUE))
-                    .map(origin -> new ResourceName(queue.kind(), queue.account(), origin.sourceName()))
+                    .map(origin ->
+                            new ResourceName(queue.name().kind(), queue.name().account(), origin.sourceName()))
                     .ifPresent(source -> message.putAttributes(DEAD_LETTER_SOURCE, addresses.arn(source)));
         }
         boolean fifo = !payload.getDeduplicationId().isEmpty();
@@ -133,7 +134,7 @@ final class SystemAttributes {
                             .orElseGet(() -> deduplicationId(received, payload, message.getMessageId())));
         }
         if (sequence && fifo) {
-            message.putAttributes(SEQUENCE_NUMBER, SequenceNumbers.of(received.sequence()));
+            message.putAttributes(SEQUENCE_NUMBER, ids.sequenceNumber(queue.id(), received.sequence()));
         }
     }
 

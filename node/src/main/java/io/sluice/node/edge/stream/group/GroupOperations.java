@@ -20,7 +20,6 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.PipeResources;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
@@ -271,10 +270,7 @@ record GroupOperations(GroupServices services, PipeResources resources) {
                 .setState(lease.state().name())
                 .setOwner(group.member(lease.owner()).map(GroupMember::name).orElse(""))
                 .setFencingNumber(lease.fencingNumber())
-                .setCheckpoint(
-                        lease.next() <= 1
-                                ? ""
-                                : new SequenceNumber(map.stream().id(), lease.shard(), lease.next() - 1).text())
+                .setCheckpoint(lease.next() <= 1 ? "" : map.sequenceNumber(lease.shard(), lease.next() - 1))
                 .setLagRecords(lag.records())
                 .setLagMillis(lag.ageMillis())
                 .build();

@@ -234,8 +234,7 @@ public record GroupServices(
                 .get(stream, call.deadlineNanos())
                 .thenCompose(map -> routing.maps().having(map, from.shard(), call.deadlineNanos()))
                 .thenCompose(map -> map.has(from.shard())
-                        ? reads.readNearby(
-                                        call, map, new RecordPage(start, countMax, map::encryptionAt, local.cipher()))
+                        ? reads.readNearby(call, map, new RecordPage(start, countMax, map, local.cipher()))
                                 .thenApply(Optional::of)
                         : CompletableFuture.completedFuture(Optional.empty()));
     }

@@ -65,8 +65,7 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
                 .thenApply(map -> map.all()
                         .anyMatch(one -> one.index() == shard
                                 && Math.max(one.openedMillis(), map.definition().createdMillis())
-                                                + map.definition().retentionMillis()
-                                        > millis));
+                                        > map.horizonMillis(millis)));
     }
 
     private CompletableFuture<ShardMap> mapWith(int shard, ApiCall call) {

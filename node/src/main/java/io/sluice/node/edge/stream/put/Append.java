@@ -56,7 +56,7 @@ final class Append {
     }
 
     CompletableFuture<PutResults> run(ShardMap map) {
-        PutResults results = new PutResults(map.stream(), records.count());
+        PutResults results = new PutResults(map, records.count());
         return under(map, map.after(-1), results).thenApply(done -> results);
     }
 

@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.api.v1.PutRecordsRun;
 import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
+import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,12 +24,12 @@ final class PutResults {
 
     private static final long UNKNOWN = -1;
 
-    private final LocatedResource stream;
+    private final ShardMap map;
     private final int[] shards;
     private final long[] numbers;
 
-    PutResults(LocatedResource stream, int count) {
-        this.stream = stream;
+    PutResults(ShardMap map, int count) {
+        this.map = map;
         this.shards = new int[count];
         this.numbers = new long[count];
         Arrays.fill(numbers, UNKNOWN);
@@ -97,7 +97,7 @@ final class PutResults {
 
     private LongFunction<PutRecordsResultEntry> entryByNumber(int shard) {
         ByteString shardId = ByteString.copyFromUtf8(ShardIds.of(shard));
-        LongFunction<ByteString> sequence = SequenceNumber.writer(stream.id(), shard);
+        LongFunction<ByteString> sequence = SequenceNumber.writer(map.stream().id(), shard, map.epochs(shard));
         PutRecordsResultEntry.Builder stored =
                 PutRecordsResultEntry.newBuilder().setShardIdBytes(shardId);
         return number -> number == THROTTLED
@@ -106,7 +106,7 @@ final class PutResults {
     }
 
     private PutRecordsResultEntry refusal(int shard) {
-        ApiError error = StreamErrors.rateExceeded(stream.name(), shard).error();
+        ApiError error = StreamErrors.rateExceeded(map.stream().name(), shard).error();
         return PutRecordsResultEntry.newBuilder()
                 .setErrorCode(error.shape().shapeName())
                 .setErrorMessage(error.text())

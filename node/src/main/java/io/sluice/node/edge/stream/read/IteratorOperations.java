@@ -13,6 +13,7 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.leader.stream.tier.TierReader;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -60,7 +61,7 @@ public final class IteratorOperations {
         call.concerns(tablet);
         return routing.query(call, tablet, new StreamQuery.Seek(stream.id(), shard, timeToSeek(request)))
                 .thenApply(reply -> answer(
-                        request, stream, shard, StreamErrors.expect(StreamReply.Position.class, reply, stream.name())))
+                        request, map, shard, StreamErrors.expect(StreamReply.Position.class, reply, stream.name())))
                 .thenCompose(found -> request.getShardIteratorType().equals(AT_TIME)
                                 && map.definition().has(StreamSetting.LOCAL_RETENTION)
                         ? seekInBlock(call, tablet, found, request.getTimestamp())
@@ -116,7 +117,8 @@ public final class IteratorOperations {
     }
 
     private ShardIterator answer(
-            GetShardIteratorRequest request, LocatedResource stream, int shard, StreamReply.Position position) {
+            GetShardIteratorRequest request, ShardMap map, int shard, StreamReply.Position position) {
+        LocatedResource stream = map.stream();
         if (request.getShardIteratorType().equals(AT_TIME) && request.getTimestamp() > position.nowMillis()) {
             throw StreamErrors.invalid(
                     "The timestampInMillis parameter cannot be greater than the currentTimestampInMillis."
@@ -125,12 +127,12 @@ public final class IteratorOperations {
         }
         long number = request.getStartingSequenceNumber().isEmpty()
                 ? position.number()
-                : bySequenceNumber(request, stream, shard, position.number());
+                : bySequenceNumber(request, stream, shard, map.epochs(shard), position.number());
         return new ShardIterator(stream.name(), stream.id(), shard, number, clockMillis.getAsLong());
     }
 
     private static long bySequenceNumber(
-            GetShardIteratorRequest request, LocatedResource stream, int shard, long next) {
+            GetShardIteratorRequest request, LocatedResource stream, int shard, Epochs epochs, long next) {
         String text = request.getStartingSequenceNumber();
         String invalid = "StartingSequenceNumber " + text + " used in GetShardIterator on shard " + ShardIds.of(shard)
                 + " in stream " + StreamErrors.named(stream.name()) + " is invalid";
@@ -141,10 +143,15 @@ public final class IteratorOperations {
                         + ", while it was used in a call to a shard with " + ShardIds.of(shard));
         StreamErrors.require(
                 given.stream().equals(stream.id()), invalid + " because it did not come from this stream.");
-        if (given.number() == SequenceNumber.END) {
-            return next;
-        }
-        long number = given.number() + (request.getShardIteratorType().equals(AFTER) ? 1 : 0);
+        long epoch = SequenceNumber.epochOf(text);
+        StreamErrors.require(
+                epoch <= epochs.at(SequenceNumber.END),
+                invalid + " because it comes from a cluster that was restored later than this one.");
+        long number = epochs.resumeFromEpoch(
+                epoch,
+                given.number() == SequenceNumber.END
+                        ? next
+                        : given.number() + (request.getShardIteratorType().equals(AFTER) ? 1 : 0));
         StreamErrors.require(number <= next, invalid + ".");
         return number;
     }

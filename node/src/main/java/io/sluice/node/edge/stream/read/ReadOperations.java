@@ -94,8 +94,14 @@ public final class ReadOperations {
         }
         int limit = StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX);
         List<RecordPage> pages = iterators.stream()
-                .map(iterator ->
-                        new RecordPage(iterator, limit, map::encryptionAt, request.getPacked(), local.cipher()))
+                .map(iterator -> iterator.resumed(map.epochs(iterator.shard()), clockMillis.getAsLong()))
+                .map(iterator -> new RecordPage(
+                        iterator,
+                        limit,
+                        map::encryptionAt,
+                        map.epochs(iterator.shard()),
+                        request.getPacked(),
+                        local.cipher()))
                 .toList();
         call.concerns(map.tabletOf(pages.get(0).shard()));
         StreamErrors.stopIfDryRun(request.getDryRun(), "GetRecords");

@@ -12,6 +12,8 @@ import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
+import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ public final class RecordPage {
     private final ShardIterator start;
     private final int limit;
     private final LongFunction<String> encryption;
+    private final Epochs epochs;
     private final boolean packed;
     private final PayloadCipher cipher;
     private final List<JournalBatch> batches = new ArrayList<>();
@@ -38,16 +41,23 @@ public final class RecordPage {
     private boolean ahead = true;
     private Optional<String> failure = Optional.empty();
 
-    public RecordPage(ShardIterator start, int limit, LongFunction<String> encryption, PayloadCipher cipher) {
-        this(start, limit, encryption, false, cipher);
+    public RecordPage(ShardIterator start, int limit, ShardMap map, PayloadCipher cipher) {
+        this(start, limit, map::encryptionAt, map.epochs(start.shard()), false, cipher);
     }
 
     /** A {@code packed} page answers with batches as they are stored, instead of single records. */
-    RecordPage(ShardIterator start, int limit, LongFunction<String> encryption, boolean packed, PayloadCipher cipher) {
+    RecordPage(
+            ShardIterator start,
+            int limit,
+            LongFunction<String> encryption,
+            Epochs epochs,
+            boolean packed,
+            PayloadCipher cipher) {
         this.start = start;
         this.limit = limit;
         this.room = limit;
         this.encryption = encryption;
+        this.epochs = epochs;
         this.packed = packed;
         this.cipher = cipher;
         this.next = start.number();
@@ -86,8 +96,8 @@ public final class RecordPage {
                 batch = StoredBatches.slice(
                         stored, Math.max(next, stored.first()), room - count, bytesMax - bytes, cipher);
             } catch (UnreadableData e) {
-                fail("Records up to " + new SequenceNumber(start.id(), start.shard(), stored.next() - 1).text() + ": "
-                        + e.reason());
+                fail("Records up to " + new SequenceNumber(start.id(), start.shard(), stored.next() - 1).text(epochs)
+                        + ": " + e.reason());
                 break;
             }
             batches.add(batch);
@@ -165,7 +175,7 @@ public final class RecordPage {
     /** A response has either the children of an ended shard or the next iterator. */
     GetRecordsResponse.Builder finish(List<ChildShard> children, long nowMillis) {
         GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
-        LongFunction<ByteString> sequence = SequenceNumber.writer(start.id(), start.shard());
+        LongFunction<ByteString> sequence = SequenceNumber.writer(start.id(), start.shard(), epochs);
         for (JournalBatch batch : batches) {
             if (packed) {
                 response.addBatches(RecordBatch.newBuilder()

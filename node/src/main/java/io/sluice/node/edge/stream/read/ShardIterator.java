@@ -4,6 +4,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -61,6 +62,11 @@ public record ShardIterator(ResourceName stream, ResourceId id, int shard, long 
     /** Always differs from this one, as on AWS. */
     ShardIterator at(long next, long nowMillis) {
         return new ShardIterator(stream, id, shard, next, nowMillis == issuedMillis ? nowMillis + 1 : nowMillis);
+    }
+
+    /** One from before a restore may be beyond the restore point, and must not skip what was put since. */
+    ShardIterator resumed(Epochs ofShard, long nowMillis) {
+        return new ShardIterator(stream, id, shard, ofShard.resumeFrom(issuedMillis, nowMillis, number), issuedMillis);
     }
 
     void requireValid(long nowMillis) {

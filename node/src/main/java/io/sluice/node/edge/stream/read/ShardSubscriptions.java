@@ -18,7 +18,6 @@ import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.shard.LocalShards;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -142,7 +141,7 @@ public final class ShardSubscriptions {
                     opening.origin(),
                     opening.isGrpc(),
                     parts.memory().open(opening.account()));
-            RecordPage page = new RecordPage(position, ReadOperations.RECORDS_MAX, map::encryptionAt, local.cipher());
+            RecordPage page = new RecordPage(position, ReadOperations.RECORDS_MAX, map, local.cipher());
             var unused = CompletableFuture.completedFuture(call)
                     .thenCompose(this::check)
                     .thenCompose(checked -> reads.read(call, map, List.of(page), waitMillis))
@@ -179,7 +178,7 @@ public final class ShardSubscriptions {
                     .addAllChildShards(read.getChildShardsList());
             if (!shardEnded) {
                 event.setContinuationSequenceNumber(
-                        new SequenceNumber(claim.stream(), claim.shard(), Math.max(0, position.number() - 1)).text());
+                        map.sequenceNumber(claim.shard(), Math.max(0, position.number() - 1)));
             }
             return event.build();
         }

@@ -7,6 +7,7 @@ import io.sluice.api.v1.Shard;
 import io.sluice.node.command.ShardLayout;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ArchivedShard;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -37,6 +39,7 @@ public final class ShardMap {
     private final Map<Integer, ArchivedShard> archived = new HashMap<>();
 
     private final List<ShardLayout> recent;
+    private final Map<Integer, Epochs> epochs = new ConcurrentHashMap<>();
 
     ShardMap(LocatedResource stream, StreamReply.Described described, long millis) {
         this.stream = stream;
@@ -121,7 +124,23 @@ public final class ShardMap {
     }
 
     public long horizonMillis() {
-        return Math.max(0, millis - definition().retentionMillis());
+        return horizonMillis(millis);
+    }
+
+    /** Records that arrived before the result have expired at this time. */
+    public long horizonMillis(long atMillis) {
+        return Math.max(0, described.downtimes().before(atMillis, definition().retentionMillis()));
+    }
+
+    public Epochs epochs(int shard) {
+        return described.epochs().epochs().isEmpty()
+                ? Epochs.NONE
+                : epochs.computeIfAbsent(shard, described.epochs()::ofShard);
+    }
+
+    /** As users see it. */
+    public String sequenceNumber(int shard, long number) {
+        return new SequenceNumber(stream.id(), shard, number).text(epochs(shard));
     }
 
     /** By index, without the shards whose records have all expired. */
@@ -155,7 +174,7 @@ public final class ShardMap {
     }
 
     public Shard describe(ShardPlacement shard) {
-        LongFunction<String> sequence = number -> new SequenceNumber(stream.id(), shard.index(), number).text();
+        LongFunction<String> sequence = number -> sequenceNumber(shard.index(), number);
         List<Integer> parents = shard.parents();
         return Shard.newBuilder()
                 .setShardId(ShardIds.of(shard.index()))

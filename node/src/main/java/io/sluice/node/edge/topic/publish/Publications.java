@@ -3,14 +3,15 @@ package io.sluice.node.edge.topic.publish;
 import io.sluice.api.v1.PublishBatchRequestEntry;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.edge.resource.UserAttribute;
 import io.sluice.node.edge.topic.settings.PublishedAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.record.v1.NotificationRecord;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +85,7 @@ public final class Publications {
     }
 
     /** Twenty digits without a leading zero, so that texts and numbers have the same order. */
-    public static String sequenceNumber(boolean fifo, long number) {
-        return fifo ? "1" + SequenceNumbers.of(number).substring(1) : "";
+    public static String sequenceNumber(boolean fifo, MessageIds ids, ResourceId topic, long number) {
+        return fifo ? "1" + ids.sequenceNumber(topic, number).substring(1) : "";
     }
 }

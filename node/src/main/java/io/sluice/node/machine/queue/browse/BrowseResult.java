@@ -6,6 +6,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.queue.ledger.MessageStatus;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.browse.BrowseCursor;
@@ -20,6 +21,7 @@ import java.util.Optional;
 final class BrowseResult {
     private final QueueQuery.Browse query;
     private final ReadContext context;
+    private final Downtimes downtimes;
     private final PayloadFilter filter;
     private final Optional<DeadLetterTally> counts;
     private final List<BrowseEntry> messages = new ArrayList<>();
@@ -32,6 +34,7 @@ final class BrowseResult {
     BrowseResult(QueueQuery.Browse query, ReadContext context, PayloadFilter filter, Optional<DeadLetterTally> counts) {
         this.query = query;
         this.context = context;
+        this.downtimes = context.downtimes();
         this.filter = filter;
         this.counts = counts;
     }
@@ -48,7 +51,7 @@ final class BrowseResult {
     /** Filters a message; false when the answer has no room for it, so that the next scan must start with it. */
     boolean see(long sequence, MessageStatus status, MessageRow row) {
         // A message past its own time to live is gone, even if no command has removed it yet.
-        if (status.history().isOver(context.nowMillis())
+        if (status.history().isOver(downtimes.runningMillis(context.nowMillis()))
                 || !query.filter().wants(Math.max(0, context.nowMillis() - row.sentMillis()))) {
             count();
             return true;
@@ -68,7 +71,7 @@ final class BrowseResult {
                 row.sentMillis(),
                 row.payload(),
                 row.origin(),
-                status.history().endMillis(),
+                downtimes.logMillis(status.history().endMillis()),
                 status.history().failed(),
                 status.priority());
         switch (filter.evaluate(one, context.nowMillis())) {

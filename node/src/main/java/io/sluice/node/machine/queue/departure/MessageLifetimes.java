@@ -54,7 +54,7 @@ public final class MessageLifetimes {
 
     /** Removes expired messages, a bounded number. Returns whether none is left. */
     public static boolean expire(QueueLedger ledger, Exit exit, ApplyContext context) {
-        if (ledger.lifetimes().floorMillis() > context.nowMillis()) {
+        if (ledger.lifetimes().floorMillis() > context.runningMillis()) {
             return true;
         }
         int limit = context.cleanup().limit();
@@ -66,7 +66,7 @@ public final class MessageLifetimes {
                         key(ledger, ledger.lifetimes().floorMillis(), 0),
                         key(ledger, Long.MAX_VALUE, -1L),
                         (key, empty) -> {
-                            if (key.dueMillis() > context.nowMillis() || over.size() == limit) {
+                            if (key.dueMillis() > context.runningMillis() || over.size() == limit) {
                                 floor[0] = key.dueMillis();
                                 return false;
                             }
@@ -88,11 +88,11 @@ public final class MessageLifetimes {
             } else {
                 exit.remove(key.number());
                 context.cleanup().spend(1);
-                Traces.expired(key.number(), key.dueMillis(), ledger, context.tx());
+                Traces.expired(key.number(), ledger.downtimes().logMillis(key.dueMillis()), ledger, context.tx());
             }
         }
         ledger.setLifetimes(new LifetimesCount(ledger.lifetimes().count(), floor[0]));
-        return floor[0] > context.nowMillis();
+        return floor[0] > context.runningMillis();
     }
 
     /** Clears the expiry index of a purged or deleted queue. */
@@ -113,7 +113,7 @@ public final class MessageLifetimes {
             return MessageHistory.PLAIN;
         }
         long beginMillis =
-                context.nowMillis() + (context.moment().format() >= Format.LIFETIME_AFTER_DELAY ? delayMillis : 0);
+                context.runningMillis() + (context.moment().format() >= Format.LIFETIME_AFTER_DELAY ? delayMillis : 0);
         return MessageHistory.until(beginMillis + ttlMillis.getAsLong());
     }
 

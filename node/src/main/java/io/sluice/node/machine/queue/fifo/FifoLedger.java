@@ -128,7 +128,7 @@ public final class FifoLedger {
         long room = Math.max(0, base.settings().inFlightMax() - base.leased());
         long forgetMillis = memoryMillis == Long.MAX_VALUE
                 ? Long.MAX_VALUE
-                : memoryMillis + Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS;
+                : base.downtimes().after(memoryMillis, Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS);
         long visibleMillis = Math.min(Math.min(base.dueFloorMillis(), ripeMillis()), base.openMillis());
         Effect.Level level = new Effect.Level(
                 base.queue(),

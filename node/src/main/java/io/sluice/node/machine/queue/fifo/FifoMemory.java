@@ -123,7 +123,7 @@ public final class FifoMemory {
     }
 
     private boolean isOld(long millis) {
-        return millis + Limits.FIFO_MEMORY_MILLIS <= nowMillis;
+        return ledger.base().downtimes().after(millis, Limits.FIFO_MEMORY_MILLIS) <= nowMillis;
     }
 
     /** Ids contain no spaces, so a space separates them. If the whole queue deduplicates, the group is left out. */

@@ -46,7 +46,8 @@ public final class FifoMessages {
 
     /** Like {@link #get}, for requests by users: a message past its own time to live is gone, removed or not. */
     Optional<FifoEntryRow> find(long sequence) {
-        return get(sequence).filter(row -> !row.history().isOver(nowMillis));
+        return get(sequence)
+                .filter(row -> !row.history().isOver(ledger.base().downtimes().runningMillis(nowMillis)));
     }
 
     /** Whether the receipt with this lease number still holds its message. */

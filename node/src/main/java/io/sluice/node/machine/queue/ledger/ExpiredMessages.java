@@ -17,7 +17,7 @@ public record ExpiredMessages(long visible, long inFlight, long delayed) {
     private static final ExpiredMessages NONE = new ExpiredMessages(0, 0, 0);
 
     public static ExpiredMessages of(QueueLedger ledger, ReadContext context) {
-        if (ledger.lifetimes().floorMillis() > context.nowMillis()) {
+        if (ledger.lifetimes().floorMillis() > ledger.downtimes().runningMillis(context.nowMillis())) {
             return NONE;
         }
         int[] counted = {0};
@@ -26,7 +26,7 @@ public record ExpiredMessages(long visible, long inFlight, long delayed) {
                 .scan(
                         QueueTables.LIFETIMES,
                         new Keys.Due(ledger.queue(), ledger.lifetimes().floorMillis(), 0),
-                        new Keys.Due(ledger.queue(), context.nowMillis() + 1, 0),
+                        new Keys.Due(ledger.queue(), context.runningMillis() + 1, 0),
                         (key, empty) -> {
                             found.merge(state(ledger, key.number(), context), 1L, Long::sum);
                             return ++counted[0] < Limits.SETTLED_PER_ENTRY_MAX;

@@ -2,6 +2,7 @@ package io.sluice.node.machine.queue.ledger;
 
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.work.CleanupBudget;
+import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -18,6 +19,7 @@ import io.sluice.node.state.queue.QueueStateRow;
 import io.sluice.node.state.queue.QueueStateRow.Spans;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.TenantsCount;
+import io.sluice.node.state.tablet.TabletTables;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,6 +35,7 @@ public final class QueueLedger {
     /** Log time of the command; 0 if the ledger is only read. */
     private final long nowMillis;
 
+    private final Downtimes downtimes;
     private final CleanupBudget cleanup;
     private final StoredMessages stored;
 
@@ -69,6 +72,7 @@ public final class QueueLedger {
             QueueSettings settings,
             QueueStateRow row,
             long nowMillis,
+            Downtimes downtimes,
             int format,
             CleanupBudget cleanup) {
         this.stored = new StoredMessages(queue, row.size(), format);
@@ -76,6 +80,7 @@ public final class QueueLedger {
         this.queue = queue;
         this.settings = settings;
         this.nowMillis = nowMillis;
+        this.downtimes = downtimes;
         traceMillis = settings.traceMillis();
         nextSequence = row.nextSequence();
         nextDelayed = row.nextDelayed();
@@ -103,24 +108,30 @@ public final class QueueLedger {
 
     /** The ledger of a queue for changes, if this tablet has the queue. */
     public static Optional<QueueLedger> of(ApplyContext context, ResourceId queue) {
-        return of(context.tx(), queue, context.nowMillis(), context.moment().format(), context.cleanup());
+        return of(
+                context.tx(),
+                queue,
+                context.nowMillis(),
+                context.downtimes(),
+                context.moment().format(),
+                context.cleanup());
     }
 
     /** The ledger of a queue for reading only, if this tablet has the queue. */
     public static Optional<QueueLedger> of(View view, ResourceId queue) {
-        return of(view, queue, 0, Format.NEWEST, new CleanupBudget(Format.NEWEST));
+        return of(view, queue, 0, TabletTables.downtimes(view), Format.NEWEST, new CleanupBudget(Format.NEWEST));
     }
 
     private static Optional<QueueLedger> of(
-            View view, ResourceId queue, long nowMillis, int format, CleanupBudget cleanup) {
+            View view, ResourceId queue, long nowMillis, Downtimes downtimes, int format, CleanupBudget cleanup) {
         Keys.OfResource key = new Keys.OfResource(queue);
         Optional<QueueSettingsRow> settings = view.get(QueueTables.SETTINGS, key);
         if (settings.isEmpty()) {
             return Optional.empty();
         }
         QueueStateRow state = view.get(QueueTables.STATES, key).orElse(QueueStateRow.EMPTY);
-        return Optional.of(
-                new QueueLedger(queue, new QueueSettings(settings.get()), state, nowMillis, format, cleanup));
+        return Optional.of(new QueueLedger(
+                queue, new QueueSettings(settings.get()), state, nowMillis, downtimes, format, cleanup));
     }
 
     /** The rows of tenants that a command has changed and not written yet. */
@@ -197,7 +208,7 @@ public final class QueueLedger {
     /** Log time before which no message and no idempotency key is due for removal. */
     public long expiryMillis() {
         long keysMillis = keys.count() == 0 ? Long.MAX_VALUE : keys.floorMillis() + Limits.KEY_FORGET_LATE_MILLIS;
-        return Math.min(spansMillis(), Math.min(keysMillis, lifetimes.floorMillis()));
+        return Math.min(spansMillis(), downtimes.logMillis(Math.min(keysMillis, lifetimes.floorMillis())));
     }
 
     /** Log time before which no message reaches the end of the queue's retention. */
@@ -208,7 +219,7 @@ public final class QueueLedger {
         long first = Math.min(sent, arrivalsFloorMillis);
         return first == Long.MAX_VALUE
                 ? Long.MAX_VALUE
-                : first + Limits.EXPIRY_SPAN_MILLIS + settings.retentionMillis();
+                : downtimes.after(first, Limits.EXPIRY_SPAN_MILLIS + settings.retentionMillis());
     }
 
     public void store(Tx tx) {
@@ -318,6 +329,10 @@ public final class QueueLedger {
 
     public long nowMillis() {
         return nowMillis;
+    }
+
+    public Downtimes downtimes() {
+        return downtimes;
     }
 
     public CleanupBudget cleanup() {

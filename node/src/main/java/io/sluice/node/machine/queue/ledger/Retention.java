@@ -162,7 +162,11 @@ public final class Retention {
     }
 
     private boolean isExpired(long spanMillis) {
-        return spanMillis + Limits.EXPIRY_SPAN_MILLIS + ledger.settings().retentionMillis() <= nowMillis;
+        return ledger.downtimes()
+                        .after(
+                                spanMillis,
+                                Limits.EXPIRY_SPAN_MILLIS + ledger.settings().retentionMillis())
+                <= nowMillis;
     }
 
     private Keys.InResource key(long sequence) {

@@ -22,19 +22,19 @@ import java.util.function.Supplier;
 
 /**
  * The idempotency keys of one queue during one command: a send that is repeated under a remembered key gets the first
- * answer, whatever happened to the message. A key is ignored once its window is over by log time, even before it is
+ * answer, whatever happened to the message. A key is ignored once its window is over by running time, even before it is
  * removed. An index by expiry limits the cost of removing keys to those removed.
  */
 public final class SendKeys {
     private final QueueLedger ledger;
     private final Tx tx;
-    private final long nowMillis;
+    private final long runningMillis;
     private final SortedMap<Long, List<String>> added = new TreeMap<>();
 
     public SendKeys(QueueLedger ledger, Tx tx, long nowMillis) {
         this.ledger = ledger;
         this.tx = tx;
-        this.nowMillis = nowMillis;
+        this.runningMillis = ledger.downtimes().runningMillis(nowMillis);
     }
 
     /** Sends, unless the key tells that this was done. A rejected send is not remembered and may be repeated. */
@@ -81,7 +81,7 @@ public final class SendKeys {
     }
 
     private boolean isInWindow(SendKeyRow row) {
-        return row.untilMillis() > nowMillis;
+        return row.untilMillis() > runningMillis;
     }
 
     private static Reply answer(SendKeyRow row) {
@@ -91,7 +91,7 @@ public final class SendKeys {
     }
 
     private void remember(IdempotencyKey key, Reply reply, boolean isNew) {
-        long untilMillis = nowMillis + key.windowMillis().orElseGet(ledger.settings()::keyWindowMillis);
+        long untilMillis = runningMillis + key.windowMillis().orElseGet(ledger.settings()::keyWindowMillis);
         if (reply instanceof QueueReply.SentOne sent) {
             put(key.key(), new SendKeyRow(untilMillis, key.content(), sent.sequence(), "", 0), isNew);
         } else if (reply instanceof QueueReply.Scheduled scheduled) {
@@ -123,7 +123,7 @@ public final class SendKeys {
 
     /** Removes expired keys, about as many as the entry and this limit allow. */
     public void forget(int countMax) {
-        if (ledger.keys().floorMillis() > nowMillis) {
+        if (ledger.keys().floorMillis() > runningMillis) {
             return;
         }
         int limit = ledger.cleanup().limit(countMax);
@@ -131,7 +131,7 @@ public final class SendKeys {
         List<String> names = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
         tx.scan(SendKeyTables.DUE, due(ledger.keys().floorMillis(), 0), due(Long.MAX_VALUE, -1L), (due, row) -> {
-            if (due.dueMillis() > nowMillis || names.size() >= limit) {
+            if (due.dueMillis() > runningMillis || names.size() >= limit) {
                 floor[0] = due.dueMillis();
                 return false;
             }
@@ -144,7 +144,7 @@ public final class SendKeys {
         for (String name : names) {
             // A key that was used again after its window has a later row in the index.
             if (tx.get(SendKeyTables.KEYS, key(name))
-                    .filter(row -> row.untilMillis() <= nowMillis)
+                    .filter(row -> row.untilMillis() <= runningMillis)
                     .isPresent()) {
                 tx.delete(SendKeyTables.KEYS, key(name));
                 forgotten++;

@@ -245,7 +245,8 @@ public final class Traces {
         String identity = TraceTables.identity(query.originQueue().value(), query.originSequence());
         OptionalLong sequence =
                 sequence(context.view(), query.queue(), query.originQueue(), query.originSequence(), identity);
-        long fromMillis = context.nowMillis() - ledger.get().traceMillis();
+        long fromMillis =
+                context.downtimes().before(context.nowMillis(), ledger.get().traceMillis());
         List<TraceEvent> events =
                 sequence.isPresent() ? details(context.view(), query.queue(), sequence.getAsLong()) : List.of();
         return new QueueReply.Traced(
@@ -311,7 +312,7 @@ public final class Traces {
         for (int i = 0; i < FORGOTTEN_PER_EVENT; i++) {
             Keys.InResource key = new Keys.InResource(ledger.queue(), floor);
             Optional<TraceLogRow> old = tx.get(TraceTables.LOG, key)
-                    .filter(row -> row.millis() < ledger.nowMillis() - ledger.traceMillis());
+                    .filter(row -> row.millis() < ledger.downtimes().before(ledger.nowMillis(), ledger.traceMillis()));
             if (old.isEmpty()) {
                 break;
             }

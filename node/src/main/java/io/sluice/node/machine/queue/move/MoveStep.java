@@ -42,7 +42,7 @@ public final class MoveStep {
             context.moving(ledger.queue(), Moves.nextMillis(row));
             return;
         }
-        if (context.nowMillis() >= row.startedMillis() + Limits.MOVE_MILLIS_MAX) {
+        if (context.nowMillis() >= context.downtimes().after(row.startedMillis(), Limits.MOVE_MILLIS_MAX)) {
             Moves.put(ledger.queue(), number, row.failed(Moves.TOO_LONG), context);
             return;
         }

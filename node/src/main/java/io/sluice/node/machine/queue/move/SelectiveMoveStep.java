@@ -56,7 +56,7 @@ public final class SelectiveMoveStep {
             Moves.put(ledger.queue(), number, Moves.ended(row, removal.available()), context);
             return Optional.empty();
         }
-        if (context.nowMillis() >= row.startedMillis() + Limits.MOVE_MILLIS_MAX) {
+        if (context.nowMillis() >= context.downtimes().after(row.startedMillis(), Limits.MOVE_MILLIS_MAX)) {
             Moves.put(ledger.queue(), number, row.failed(Moves.TOO_LONG), context);
             return Optional.empty();
         }

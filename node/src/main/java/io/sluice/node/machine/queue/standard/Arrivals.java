@@ -46,8 +46,9 @@ final class Arrivals {
 
     /** Removes messages past their retention without reading them, and returns how many. */
     int expire(LongConsumer removeOtherRows, long nowMillis, int countMax) {
-        long keptMillis = ledger.settings().retentionMillis() + Limits.EXPIRY_SPAN_MILLIS;
-        if (ledger.arrivalsCount() == 0 || ledger.arrivalsFloorMillis() > nowMillis - keptMillis) {
+        long horizonMillis =
+                ledger.downtimes().before(nowMillis, ledger.settings().retentionMillis() + Limits.EXPIRY_SPAN_MILLIS);
+        if (ledger.arrivalsCount() == 0 || ledger.arrivalsFloorMillis() > horizonMillis) {
             return 0;
         }
         List<Keys.Due> expired = new ArrayList<>();
@@ -57,7 +58,7 @@ final class Arrivals {
                 new Keys.Due(ledger.queue(), ledger.arrivalsFloorMillis(), 0),
                 new Keys.Due(ledger.queue(), Long.MAX_VALUE, -1L),
                 (key, empty) -> {
-                    if (key.dueMillis() > nowMillis - keptMillis || expired.size() == countMax) {
+                    if (key.dueMillis() > horizonMillis || expired.size() == countMax) {
                         floorMillis[0] = key.dueMillis();
                         return false;
                     }

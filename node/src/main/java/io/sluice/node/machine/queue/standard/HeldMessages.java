@@ -47,7 +47,8 @@ public final class HeldMessages implements Retention.Dropper {
 
     /** Like {@link #get}, for requests by users: a message past its own time to live is gone, removed or not. */
     public Optional<MessageStateRow> find(long sequence) {
-        return get(sequence).filter(row -> !row.history().isOver(nowMillis));
+        return get(sequence)
+                .filter(row -> !row.history().isOver(ledger.downtimes().runningMillis(nowMillis)));
     }
 
     /** Whether a receipt holds its message now: the lease has not expired, and there is no newer one. */

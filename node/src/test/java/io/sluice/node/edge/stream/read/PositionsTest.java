@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -22,7 +23,7 @@ final class PositionsTest {
     void sequenceNumbersRiseAndNameTheirRecord() {
         for (int i = 0; i < 2_000; i++) {
             SequenceNumber number = new SequenceNumber(new ResourceId(large()), random.nextInt(1_000), large());
-            LongFunction<ByteString> writer = SequenceNumber.writer(number.stream(), number.shard());
+            LongFunction<ByteString> writer = SequenceNumber.writer(number.stream(), number.shard(), Epochs.NONE);
             String text = writer.apply(number.number()).toStringUtf8();
             assertThat(text)
                     .hasSize(56)

@@ -13,6 +13,7 @@ import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Epochs;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -83,7 +84,12 @@ final class RecordPageTest {
     /** A replica answers with two batches at a time. */
     private GetRecordsResponse read(long from, int limit, int bytesMax, boolean packed) {
         RecordPage page = new RecordPage(
-                new ShardIterator(NAME, STREAM, 2, from, 0), limit, millis -> "", packed, new PayloadCipher());
+                new ShardIterator(NAME, STREAM, 2, from, 0),
+                limit,
+                millis -> "",
+                Epochs.NONE,
+                packed,
+                new PayloadCipher());
         boolean more = true;
         while (more) {
             List<JournalBatch> read = batches.stream()
