@@ -20,6 +20,181 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Request of DescribeRestore.
+type DescribeRestoreRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeRestoreRequest) Reset() {
+	*x = DescribeRestoreRequest{}
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[0]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeRestoreRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeRestoreRequest) ProtoMessage() {}
+
+func (x *DescribeRestoreRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[0]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeRestoreRequest.ProtoReflect.Descriptor instead.
+func (*DescribeRestoreRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{0}
+}
+
+// Response of DescribeRestore.
+type DescribeRestoreResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The cluster that this one was restored from; empty if none is known.
+	OriginalClusterId string `protobuf:"bytes,1,opt,name=original_cluster_id,json=originalClusterId,proto3" json:"original_cluster_id,omitempty"`
+	// Whether topics wait with their web hooks, emails, SMS and pushes.
+	TopicsPaused bool `protobuf:"varint,2,opt,name=topics_paused,json=topicsPaused,proto3" json:"topics_paused,omitempty"`
+	// How many handlers, links, delivery streams and channels the restore has paused, and nobody has resumed.
+	PausedPipes   int32 `protobuf:"varint,3,opt,name=paused_pipes,json=pausedPipes,proto3" json:"paused_pipes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeRestoreResponse) Reset() {
+	*x = DescribeRestoreResponse{}
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeRestoreResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeRestoreResponse) ProtoMessage() {}
+
+func (x *DescribeRestoreResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeRestoreResponse.ProtoReflect.Descriptor instead.
+func (*DescribeRestoreResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *DescribeRestoreResponse) GetOriginalClusterId() string {
+	if x != nil {
+		return x.OriginalClusterId
+	}
+	return ""
+}
+
+func (x *DescribeRestoreResponse) GetTopicsPaused() bool {
+	if x != nil {
+		return x.TopicsPaused
+	}
+	return false
+}
+
+func (x *DescribeRestoreResponse) GetPausedPipes() int32 {
+	if x != nil {
+		return x.PausedPipes
+	}
+	return 0
+}
+
+// Request of ResumeAfterRestore.
+type ResumeAfterRestoreRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ResumeAfterRestoreRequest) Reset() {
+	*x = ResumeAfterRestoreRequest{}
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ResumeAfterRestoreRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ResumeAfterRestoreRequest) ProtoMessage() {}
+
+func (x *ResumeAfterRestoreRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ResumeAfterRestoreRequest.ProtoReflect.Descriptor instead.
+func (*ResumeAfterRestoreRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{2}
+}
+
+// Response of ResumeAfterRestore.
+type ResumeAfterRestoreResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ResumeAfterRestoreResponse) Reset() {
+	*x = ResumeAfterRestoreResponse{}
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ResumeAfterRestoreResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ResumeAfterRestoreResponse) ProtoMessage() {}
+
+func (x *ResumeAfterRestoreResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ResumeAfterRestoreResponse.ProtoReflect.Descriptor instead.
+func (*ResumeAfterRestoreResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{3}
+}
+
 // Request of OpenSnapshot.
 type OpenSnapshotRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -33,7 +208,7 @@ type OpenSnapshotRequest struct {
 
 func (x *OpenSnapshotRequest) Reset() {
 	*x = OpenSnapshotRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[0]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -45,7 +220,7 @@ func (x *OpenSnapshotRequest) String() string {
 func (*OpenSnapshotRequest) ProtoMessage() {}
 
 func (x *OpenSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[0]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -58,7 +233,7 @@ func (x *OpenSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*OpenSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{0}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *OpenSnapshotRequest) GetReaderId() string {
@@ -88,7 +263,7 @@ type OpenSnapshotResponse struct {
 
 func (x *OpenSnapshotResponse) Reset() {
 	*x = OpenSnapshotResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[1]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -100,7 +275,7 @@ func (x *OpenSnapshotResponse) String() string {
 func (*OpenSnapshotResponse) ProtoMessage() {}
 
 func (x *OpenSnapshotResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[1]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -113,7 +288,7 @@ func (x *OpenSnapshotResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenSnapshotResponse.ProtoReflect.Descriptor instead.
 func (*OpenSnapshotResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{1}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *OpenSnapshotResponse) GetClusterId() string {
@@ -145,7 +320,7 @@ type VerifySnapshotRequest struct {
 
 func (x *VerifySnapshotRequest) Reset() {
 	*x = VerifySnapshotRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[2]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -157,7 +332,7 @@ func (x *VerifySnapshotRequest) String() string {
 func (*VerifySnapshotRequest) ProtoMessage() {}
 
 func (x *VerifySnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[2]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -170,7 +345,7 @@ func (x *VerifySnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshotRequest.ProtoReflect.Descriptor instead.
 func (*VerifySnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{2}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *VerifySnapshotRequest) GetReaderId() string {
@@ -207,7 +382,7 @@ type VerifySnapshotResponse struct {
 
 func (x *VerifySnapshotResponse) Reset() {
 	*x = VerifySnapshotResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[3]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -219,7 +394,7 @@ func (x *VerifySnapshotResponse) String() string {
 func (*VerifySnapshotResponse) ProtoMessage() {}
 
 func (x *VerifySnapshotResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[3]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -232,7 +407,7 @@ func (x *VerifySnapshotResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshotResponse.ProtoReflect.Descriptor instead.
 func (*VerifySnapshotResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{3}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *VerifySnapshotResponse) GetDone() bool {
@@ -262,7 +437,7 @@ type RecordBackupRequest struct {
 
 func (x *RecordBackupRequest) Reset() {
 	*x = RecordBackupRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[4]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -274,7 +449,7 @@ func (x *RecordBackupRequest) String() string {
 func (*RecordBackupRequest) ProtoMessage() {}
 
 func (x *RecordBackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[4]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -287,7 +462,7 @@ func (x *RecordBackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordBackupRequest.ProtoReflect.Descriptor instead.
 func (*RecordBackupRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{4}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *RecordBackupRequest) GetMillis() int64 {
@@ -313,7 +488,7 @@ type RecordBackupResponse struct {
 
 func (x *RecordBackupResponse) Reset() {
 	*x = RecordBackupResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[5]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -325,7 +500,7 @@ func (x *RecordBackupResponse) String() string {
 func (*RecordBackupResponse) ProtoMessage() {}
 
 func (x *RecordBackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[5]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -338,7 +513,7 @@ func (x *RecordBackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordBackupResponse.ProtoReflect.Descriptor instead.
 func (*RecordBackupResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{5}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{9}
 }
 
 // Request of ReadSnapshot.
@@ -360,7 +535,7 @@ type ReadSnapshotRequest struct {
 
 func (x *ReadSnapshotRequest) Reset() {
 	*x = ReadSnapshotRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[6]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -372,7 +547,7 @@ func (x *ReadSnapshotRequest) String() string {
 func (*ReadSnapshotRequest) ProtoMessage() {}
 
 func (x *ReadSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[6]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -385,7 +560,7 @@ func (x *ReadSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*ReadSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{6}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ReadSnapshotRequest) GetReaderId() string {
@@ -438,7 +613,7 @@ type ReadSnapshotResponse struct {
 
 func (x *ReadSnapshotResponse) Reset() {
 	*x = ReadSnapshotResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[7]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -450,7 +625,7 @@ func (x *ReadSnapshotResponse) String() string {
 func (*ReadSnapshotResponse) ProtoMessage() {}
 
 func (x *ReadSnapshotResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[7]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -463,7 +638,7 @@ func (x *ReadSnapshotResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadSnapshotResponse.ProtoReflect.Descriptor instead.
 func (*ReadSnapshotResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{7}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ReadSnapshotResponse) GetSha256() string {
@@ -498,7 +673,7 @@ type CloseSnapshotRequest struct {
 
 func (x *CloseSnapshotRequest) Reset() {
 	*x = CloseSnapshotRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[8]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -510,7 +685,7 @@ func (x *CloseSnapshotRequest) String() string {
 func (*CloseSnapshotRequest) ProtoMessage() {}
 
 func (x *CloseSnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[8]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -523,7 +698,7 @@ func (x *CloseSnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseSnapshotRequest.ProtoReflect.Descriptor instead.
 func (*CloseSnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{8}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *CloseSnapshotRequest) GetReaderId() string {
@@ -542,7 +717,7 @@ type CloseSnapshotResponse struct {
 
 func (x *CloseSnapshotResponse) Reset() {
 	*x = CloseSnapshotResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[9]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -554,7 +729,7 @@ func (x *CloseSnapshotResponse) String() string {
 func (*CloseSnapshotResponse) ProtoMessage() {}
 
 func (x *CloseSnapshotResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[9]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -567,7 +742,7 @@ func (x *CloseSnapshotResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CloseSnapshotResponse.ProtoReflect.Descriptor instead.
 func (*CloseSnapshotResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{9}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{13}
 }
 
 // Request of GetLogEnds.
@@ -581,7 +756,7 @@ type GetLogEndsRequest struct {
 
 func (x *GetLogEndsRequest) Reset() {
 	*x = GetLogEndsRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[10]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -593,7 +768,7 @@ func (x *GetLogEndsRequest) String() string {
 func (*GetLogEndsRequest) ProtoMessage() {}
 
 func (x *GetLogEndsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[10]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -606,7 +781,7 @@ func (x *GetLogEndsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLogEndsRequest.ProtoReflect.Descriptor instead.
 func (*GetLogEndsRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{10}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *GetLogEndsRequest) GetAllowUnavailable() bool {
@@ -635,7 +810,7 @@ type GetLogEndsResponse struct {
 
 func (x *GetLogEndsResponse) Reset() {
 	*x = GetLogEndsResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[11]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -647,7 +822,7 @@ func (x *GetLogEndsResponse) String() string {
 func (*GetLogEndsResponse) ProtoMessage() {}
 
 func (x *GetLogEndsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[11]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -660,7 +835,7 @@ func (x *GetLogEndsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetLogEndsResponse.ProtoReflect.Descriptor instead.
 func (*GetLogEndsResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{11}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *GetLogEndsResponse) GetClusterId() string {
@@ -717,7 +892,7 @@ type ReadLogRequest struct {
 
 func (x *ReadLogRequest) Reset() {
 	*x = ReadLogRequest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[12]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -729,7 +904,7 @@ func (x *ReadLogRequest) String() string {
 func (*ReadLogRequest) ProtoMessage() {}
 
 func (x *ReadLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[12]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -742,7 +917,7 @@ func (x *ReadLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLogRequest.ProtoReflect.Descriptor instead.
 func (*ReadLogRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{12}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ReadLogRequest) GetReaderId() string {
@@ -793,7 +968,7 @@ type ReadLogResponse struct {
 
 func (x *ReadLogResponse) Reset() {
 	*x = ReadLogResponse{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[13]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -805,7 +980,7 @@ func (x *ReadLogResponse) String() string {
 func (*ReadLogResponse) ProtoMessage() {}
 
 func (x *ReadLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[13]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -818,7 +993,7 @@ func (x *ReadLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLogResponse.ProtoReflect.Descriptor instead.
 func (*ReadLogResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{13}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ReadLogResponse) GetPurged() bool {
@@ -852,7 +1027,7 @@ type TabletSnapshot struct {
 
 func (x *TabletSnapshot) Reset() {
 	*x = TabletSnapshot{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[14]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -864,7 +1039,7 @@ func (x *TabletSnapshot) String() string {
 func (*TabletSnapshot) ProtoMessage() {}
 
 func (x *TabletSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[14]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -877,7 +1052,7 @@ func (x *TabletSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TabletSnapshot.ProtoReflect.Descriptor instead.
 func (*TabletSnapshot) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{14}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TabletSnapshot) GetTabletId() int32 {
@@ -926,7 +1101,7 @@ type SnapshotFile struct {
 
 func (x *SnapshotFile) Reset() {
 	*x = SnapshotFile{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[15]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -938,7 +1113,7 @@ func (x *SnapshotFile) String() string {
 func (*SnapshotFile) ProtoMessage() {}
 
 func (x *SnapshotFile) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[15]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -951,7 +1126,7 @@ func (x *SnapshotFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotFile.ProtoReflect.Descriptor instead.
 func (*SnapshotFile) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{15}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *SnapshotFile) GetName() string {
@@ -997,7 +1172,7 @@ type LogEntry struct {
 
 func (x *LogEntry) Reset() {
 	*x = LogEntry{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[16]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1009,7 +1184,7 @@ func (x *LogEntry) String() string {
 func (*LogEntry) ProtoMessage() {}
 
 func (x *LogEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[16]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1022,7 +1197,7 @@ func (x *LogEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogEntry.ProtoReflect.Descriptor instead.
 func (*LogEntry) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{16}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *LogEntry) GetTerm() int64 {
@@ -1063,7 +1238,7 @@ type BackupManifest struct {
 
 func (x *BackupManifest) Reset() {
 	*x = BackupManifest{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[17]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1075,7 +1250,7 @@ func (x *BackupManifest) String() string {
 func (*BackupManifest) ProtoMessage() {}
 
 func (x *BackupManifest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[17]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1088,7 +1263,7 @@ func (x *BackupManifest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupManifest.ProtoReflect.Descriptor instead.
 func (*BackupManifest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{17}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *BackupManifest) GetClusterId() string {
@@ -1136,7 +1311,7 @@ type RestorePoint struct {
 
 func (x *RestorePoint) Reset() {
 	*x = RestorePoint{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[18]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1148,7 +1323,7 @@ func (x *RestorePoint) String() string {
 func (*RestorePoint) ProtoMessage() {}
 
 func (x *RestorePoint) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[18]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1161,7 +1336,7 @@ func (x *RestorePoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestorePoint.ProtoReflect.Descriptor instead.
 func (*RestorePoint) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{18}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *RestorePoint) GetMillis() int64 {
@@ -1211,7 +1386,7 @@ type LogRange struct {
 
 func (x *LogRange) Reset() {
 	*x = LogRange{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[19]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1223,7 +1398,7 @@ func (x *LogRange) String() string {
 func (*LogRange) ProtoMessage() {}
 
 func (x *LogRange) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[19]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1236,7 +1411,7 @@ func (x *LogRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogRange.ProtoReflect.Descriptor instead.
 func (*LogRange) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{19}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *LogRange) GetFirstIndex() int64 {
@@ -1286,14 +1461,16 @@ type RestorePlan struct {
 	// Absent if this directory has all tablets.
 	Parts *RestoreParts `protobuf:"bytes,4,opt,name=parts,proto3" json:"parts,omitempty"`
 	// With parts: the position of this node among the members, in the order of their ids, from 0.
-	Part          int32 `protobuf:"varint,5,opt,name=part,proto3" json:"part,omitempty"`
+	Part int32 `protobuf:"varint,5,opt,name=part,proto3" json:"part,omitempty"`
+	// The moment that is restored, epoch milliseconds; 0 for that of the last entry.
+	PointMillis   int64 `protobuf:"varint,6,opt,name=point_millis,json=pointMillis,proto3" json:"point_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RestorePlan) Reset() {
 	*x = RestorePlan{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[20]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1305,7 +1482,7 @@ func (x *RestorePlan) String() string {
 func (*RestorePlan) ProtoMessage() {}
 
 func (x *RestorePlan) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[20]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1318,7 +1495,7 @@ func (x *RestorePlan) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestorePlan.ProtoReflect.Descriptor instead.
 func (*RestorePlan) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{20}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RestorePlan) GetCutIndexes() []int64 {
@@ -1356,6 +1533,13 @@ func (x *RestorePlan) GetPart() int32 {
 	return 0
 }
 
+func (x *RestorePlan) GetPointMillis() int64 {
+	if x != nil {
+		return x.PointMillis
+	}
+	return 0
+}
+
 // What a restore needs besides the backup.
 type RestoreNeeds struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1373,7 +1557,7 @@ type RestoreNeeds struct {
 
 func (x *RestoreNeeds) Reset() {
 	*x = RestoreNeeds{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[21]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1385,7 +1569,7 @@ func (x *RestoreNeeds) String() string {
 func (*RestoreNeeds) ProtoMessage() {}
 
 func (x *RestoreNeeds) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[21]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1398,7 +1582,7 @@ func (x *RestoreNeeds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreNeeds.ProtoReflect.Descriptor instead.
 func (*RestoreNeeds) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{21}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RestoreNeeds) GetKeyIds() []string {
@@ -1444,7 +1628,7 @@ type RestoreParts struct {
 
 func (x *RestoreParts) Reset() {
 	*x = RestoreParts{}
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[22]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1456,7 +1640,7 @@ func (x *RestoreParts) String() string {
 func (*RestoreParts) ProtoMessage() {}
 
 func (x *RestoreParts) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_backup_proto_msgTypes[22]
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1469,7 +1653,7 @@ func (x *RestoreParts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreParts.ProtoReflect.Descriptor instead.
 func (*RestoreParts) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{22}
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *RestoreParts) GetBackup() string {
@@ -1497,7 +1681,14 @@ var File_sluice_api_v1_backup_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\n" +
-	"\x1asluice/api/v1/backup.proto\x12\rsluice.api.v1\"Q\n" +
+	"\x1asluice/api/v1/backup.proto\x12\rsluice.api.v1\"\x18\n" +
+	"\x16DescribeRestoreRequest\"\x91\x01\n" +
+	"\x17DescribeRestoreResponse\x12.\n" +
+	"\x13original_cluster_id\x18\x01 \x01(\tR\x11originalClusterId\x12#\n" +
+	"\rtopics_paused\x18\x02 \x01(\bR\ftopicsPaused\x12!\n" +
+	"\fpaused_pipes\x18\x03 \x01(\x05R\vpausedPipes\"\x1b\n" +
+	"\x19ResumeAfterRestoreRequest\"\x1c\n" +
+	"\x1aResumeAfterRestoreResponse\"Q\n" +
 	"\x13OpenSnapshotRequest\x12\x1b\n" +
 	"\treader_id\x18\x01 \x01(\tR\breaderId\x12\x1d\n" +
 	"\n" +
@@ -1583,14 +1774,15 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\tcut_index\x18\x03 \x01(\x03R\bcutIndex\x12\x16\n" +
 	"\x06chunks\x18\x04 \x03(\tR\x06chunks\x12\x1f\n" +
 	"\vtail_chunks\x18\x05 \x03(\tR\n" +
-	"tailChunks\"\xae\x01\n" +
+	"tailChunks\"\xd1\x01\n" +
 	"\vRestorePlan\x12\x1f\n" +
 	"\vcut_indexes\x18\x01 \x03(\x03R\n" +
 	"cutIndexes\x12!\n" +
 	"\funtil_millis\x18\x02 \x01(\x03R\vuntilMillis\x12\x14\n" +
 	"\x05alone\x18\x03 \x01(\bR\x05alone\x121\n" +
 	"\x05parts\x18\x04 \x01(\v2\x1b.sluice.api.v1.RestorePartsR\x05parts\x12\x12\n" +
-	"\x04part\x18\x05 \x01(\x05R\x04part\"\x90\x01\n" +
+	"\x04part\x18\x05 \x01(\x05R\x04part\x12!\n" +
+	"\fpoint_millis\x18\x06 \x01(\x03R\vpointMillis\"\x90\x01\n" +
 	"\fRestoreNeeds\x12\x17\n" +
 	"\akey_ids\x18\x01 \x03(\tR\x06keyIds\x12#\n" +
 	"\rtier_location\x18\x02 \x01(\tR\ftierLocation\x12\x1f\n" +
@@ -1600,7 +1792,7 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\fRestoreParts\x12\x16\n" +
 	"\x06backup\x18\x01 \x01(\tR\x06backup\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x05R\x05count\x12$\n" +
-	"\x0epart_of_tablet\x18\x03 \x03(\x05R\fpartOfTablet2\xf2\x04\n" +
+	"\x0epart_of_tablet\x18\x03 \x03(\x05R\fpartOfTablet2\xbf\x06\n" +
 	"\rBackupService\x12W\n" +
 	"\fOpenSnapshot\x12\".sluice.api.v1.OpenSnapshotRequest\x1a#.sluice.api.v1.OpenSnapshotResponse\x12]\n" +
 	"\x0eVerifySnapshot\x12$.sluice.api.v1.VerifySnapshotRequest\x1a%.sluice.api.v1.VerifySnapshotResponse\x12W\n" +
@@ -1609,7 +1801,9 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\rCloseSnapshot\x12#.sluice.api.v1.CloseSnapshotRequest\x1a$.sluice.api.v1.CloseSnapshotResponse\x12Q\n" +
 	"\n" +
 	"GetLogEnds\x12 .sluice.api.v1.GetLogEndsRequest\x1a!.sluice.api.v1.GetLogEndsResponse\x12H\n" +
-	"\aReadLog\x12\x1d.sluice.api.v1.ReadLogRequest\x1a\x1e.sluice.api.v1.ReadLogResponseB9\n" +
+	"\aReadLog\x12\x1d.sluice.api.v1.ReadLogRequest\x1a\x1e.sluice.api.v1.ReadLogResponse\x12`\n" +
+	"\x0fDescribeRestore\x12%.sluice.api.v1.DescribeRestoreRequest\x1a&.sluice.api.v1.DescribeRestoreResponse\x12i\n" +
+	"\x12ResumeAfterRestore\x12(.sluice.api.v1.ResumeAfterRestoreRequest\x1a).sluice.api.v1.ResumeAfterRestoreResponseB9\n" +
 	"\x10io.sluice.api.v1B\vBackupProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -1624,57 +1818,65 @@ func file_sluice_api_v1_backup_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_backup_proto_rawDescData
 }
 
-var file_sluice_api_v1_backup_proto_msgTypes = make([]protoimpl.MessageInfo, 23)
+var file_sluice_api_v1_backup_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
 var file_sluice_api_v1_backup_proto_goTypes = []any{
-	(*OpenSnapshotRequest)(nil),    // 0: sluice.api.v1.OpenSnapshotRequest
-	(*OpenSnapshotResponse)(nil),   // 1: sluice.api.v1.OpenSnapshotResponse
-	(*VerifySnapshotRequest)(nil),  // 2: sluice.api.v1.VerifySnapshotRequest
-	(*VerifySnapshotResponse)(nil), // 3: sluice.api.v1.VerifySnapshotResponse
-	(*RecordBackupRequest)(nil),    // 4: sluice.api.v1.RecordBackupRequest
-	(*RecordBackupResponse)(nil),   // 5: sluice.api.v1.RecordBackupResponse
-	(*ReadSnapshotRequest)(nil),    // 6: sluice.api.v1.ReadSnapshotRequest
-	(*ReadSnapshotResponse)(nil),   // 7: sluice.api.v1.ReadSnapshotResponse
-	(*CloseSnapshotRequest)(nil),   // 8: sluice.api.v1.CloseSnapshotRequest
-	(*CloseSnapshotResponse)(nil),  // 9: sluice.api.v1.CloseSnapshotResponse
-	(*GetLogEndsRequest)(nil),      // 10: sluice.api.v1.GetLogEndsRequest
-	(*GetLogEndsResponse)(nil),     // 11: sluice.api.v1.GetLogEndsResponse
-	(*ReadLogRequest)(nil),         // 12: sluice.api.v1.ReadLogRequest
-	(*ReadLogResponse)(nil),        // 13: sluice.api.v1.ReadLogResponse
-	(*TabletSnapshot)(nil),         // 14: sluice.api.v1.TabletSnapshot
-	(*SnapshotFile)(nil),           // 15: sluice.api.v1.SnapshotFile
-	(*LogEntry)(nil),               // 16: sluice.api.v1.LogEntry
-	(*BackupManifest)(nil),         // 17: sluice.api.v1.BackupManifest
-	(*RestorePoint)(nil),           // 18: sluice.api.v1.RestorePoint
-	(*LogRange)(nil),               // 19: sluice.api.v1.LogRange
-	(*RestorePlan)(nil),            // 20: sluice.api.v1.RestorePlan
-	(*RestoreNeeds)(nil),           // 21: sluice.api.v1.RestoreNeeds
-	(*RestoreParts)(nil),           // 22: sluice.api.v1.RestoreParts
+	(*DescribeRestoreRequest)(nil),     // 0: sluice.api.v1.DescribeRestoreRequest
+	(*DescribeRestoreResponse)(nil),    // 1: sluice.api.v1.DescribeRestoreResponse
+	(*ResumeAfterRestoreRequest)(nil),  // 2: sluice.api.v1.ResumeAfterRestoreRequest
+	(*ResumeAfterRestoreResponse)(nil), // 3: sluice.api.v1.ResumeAfterRestoreResponse
+	(*OpenSnapshotRequest)(nil),        // 4: sluice.api.v1.OpenSnapshotRequest
+	(*OpenSnapshotResponse)(nil),       // 5: sluice.api.v1.OpenSnapshotResponse
+	(*VerifySnapshotRequest)(nil),      // 6: sluice.api.v1.VerifySnapshotRequest
+	(*VerifySnapshotResponse)(nil),     // 7: sluice.api.v1.VerifySnapshotResponse
+	(*RecordBackupRequest)(nil),        // 8: sluice.api.v1.RecordBackupRequest
+	(*RecordBackupResponse)(nil),       // 9: sluice.api.v1.RecordBackupResponse
+	(*ReadSnapshotRequest)(nil),        // 10: sluice.api.v1.ReadSnapshotRequest
+	(*ReadSnapshotResponse)(nil),       // 11: sluice.api.v1.ReadSnapshotResponse
+	(*CloseSnapshotRequest)(nil),       // 12: sluice.api.v1.CloseSnapshotRequest
+	(*CloseSnapshotResponse)(nil),      // 13: sluice.api.v1.CloseSnapshotResponse
+	(*GetLogEndsRequest)(nil),          // 14: sluice.api.v1.GetLogEndsRequest
+	(*GetLogEndsResponse)(nil),         // 15: sluice.api.v1.GetLogEndsResponse
+	(*ReadLogRequest)(nil),             // 16: sluice.api.v1.ReadLogRequest
+	(*ReadLogResponse)(nil),            // 17: sluice.api.v1.ReadLogResponse
+	(*TabletSnapshot)(nil),             // 18: sluice.api.v1.TabletSnapshot
+	(*SnapshotFile)(nil),               // 19: sluice.api.v1.SnapshotFile
+	(*LogEntry)(nil),                   // 20: sluice.api.v1.LogEntry
+	(*BackupManifest)(nil),             // 21: sluice.api.v1.BackupManifest
+	(*RestorePoint)(nil),               // 22: sluice.api.v1.RestorePoint
+	(*LogRange)(nil),                   // 23: sluice.api.v1.LogRange
+	(*RestorePlan)(nil),                // 24: sluice.api.v1.RestorePlan
+	(*RestoreNeeds)(nil),               // 25: sluice.api.v1.RestoreNeeds
+	(*RestoreParts)(nil),               // 26: sluice.api.v1.RestoreParts
 }
 var file_sluice_api_v1_backup_proto_depIdxs = []int32{
-	14, // 0: sluice.api.v1.OpenSnapshotResponse.tablets:type_name -> sluice.api.v1.TabletSnapshot
-	21, // 1: sluice.api.v1.GetLogEndsResponse.needs:type_name -> sluice.api.v1.RestoreNeeds
-	16, // 2: sluice.api.v1.ReadLogResponse.entries:type_name -> sluice.api.v1.LogEntry
-	15, // 3: sluice.api.v1.TabletSnapshot.files:type_name -> sluice.api.v1.SnapshotFile
-	14, // 4: sluice.api.v1.BackupManifest.tablets:type_name -> sluice.api.v1.TabletSnapshot
-	19, // 5: sluice.api.v1.RestorePoint.logs:type_name -> sluice.api.v1.LogRange
-	21, // 6: sluice.api.v1.RestorePoint.needs:type_name -> sluice.api.v1.RestoreNeeds
-	22, // 7: sluice.api.v1.RestorePlan.parts:type_name -> sluice.api.v1.RestoreParts
-	0,  // 8: sluice.api.v1.BackupService.OpenSnapshot:input_type -> sluice.api.v1.OpenSnapshotRequest
-	2,  // 9: sluice.api.v1.BackupService.VerifySnapshot:input_type -> sluice.api.v1.VerifySnapshotRequest
-	4,  // 10: sluice.api.v1.BackupService.RecordBackup:input_type -> sluice.api.v1.RecordBackupRequest
-	6,  // 11: sluice.api.v1.BackupService.ReadSnapshot:input_type -> sluice.api.v1.ReadSnapshotRequest
-	8,  // 12: sluice.api.v1.BackupService.CloseSnapshot:input_type -> sluice.api.v1.CloseSnapshotRequest
-	10, // 13: sluice.api.v1.BackupService.GetLogEnds:input_type -> sluice.api.v1.GetLogEndsRequest
-	12, // 14: sluice.api.v1.BackupService.ReadLog:input_type -> sluice.api.v1.ReadLogRequest
-	1,  // 15: sluice.api.v1.BackupService.OpenSnapshot:output_type -> sluice.api.v1.OpenSnapshotResponse
-	3,  // 16: sluice.api.v1.BackupService.VerifySnapshot:output_type -> sluice.api.v1.VerifySnapshotResponse
-	5,  // 17: sluice.api.v1.BackupService.RecordBackup:output_type -> sluice.api.v1.RecordBackupResponse
-	7,  // 18: sluice.api.v1.BackupService.ReadSnapshot:output_type -> sluice.api.v1.ReadSnapshotResponse
-	9,  // 19: sluice.api.v1.BackupService.CloseSnapshot:output_type -> sluice.api.v1.CloseSnapshotResponse
-	11, // 20: sluice.api.v1.BackupService.GetLogEnds:output_type -> sluice.api.v1.GetLogEndsResponse
-	13, // 21: sluice.api.v1.BackupService.ReadLog:output_type -> sluice.api.v1.ReadLogResponse
-	15, // [15:22] is the sub-list for method output_type
-	8,  // [8:15] is the sub-list for method input_type
+	18, // 0: sluice.api.v1.OpenSnapshotResponse.tablets:type_name -> sluice.api.v1.TabletSnapshot
+	25, // 1: sluice.api.v1.GetLogEndsResponse.needs:type_name -> sluice.api.v1.RestoreNeeds
+	20, // 2: sluice.api.v1.ReadLogResponse.entries:type_name -> sluice.api.v1.LogEntry
+	19, // 3: sluice.api.v1.TabletSnapshot.files:type_name -> sluice.api.v1.SnapshotFile
+	18, // 4: sluice.api.v1.BackupManifest.tablets:type_name -> sluice.api.v1.TabletSnapshot
+	23, // 5: sluice.api.v1.RestorePoint.logs:type_name -> sluice.api.v1.LogRange
+	25, // 6: sluice.api.v1.RestorePoint.needs:type_name -> sluice.api.v1.RestoreNeeds
+	26, // 7: sluice.api.v1.RestorePlan.parts:type_name -> sluice.api.v1.RestoreParts
+	4,  // 8: sluice.api.v1.BackupService.OpenSnapshot:input_type -> sluice.api.v1.OpenSnapshotRequest
+	6,  // 9: sluice.api.v1.BackupService.VerifySnapshot:input_type -> sluice.api.v1.VerifySnapshotRequest
+	8,  // 10: sluice.api.v1.BackupService.RecordBackup:input_type -> sluice.api.v1.RecordBackupRequest
+	10, // 11: sluice.api.v1.BackupService.ReadSnapshot:input_type -> sluice.api.v1.ReadSnapshotRequest
+	12, // 12: sluice.api.v1.BackupService.CloseSnapshot:input_type -> sluice.api.v1.CloseSnapshotRequest
+	14, // 13: sluice.api.v1.BackupService.GetLogEnds:input_type -> sluice.api.v1.GetLogEndsRequest
+	16, // 14: sluice.api.v1.BackupService.ReadLog:input_type -> sluice.api.v1.ReadLogRequest
+	0,  // 15: sluice.api.v1.BackupService.DescribeRestore:input_type -> sluice.api.v1.DescribeRestoreRequest
+	2,  // 16: sluice.api.v1.BackupService.ResumeAfterRestore:input_type -> sluice.api.v1.ResumeAfterRestoreRequest
+	5,  // 17: sluice.api.v1.BackupService.OpenSnapshot:output_type -> sluice.api.v1.OpenSnapshotResponse
+	7,  // 18: sluice.api.v1.BackupService.VerifySnapshot:output_type -> sluice.api.v1.VerifySnapshotResponse
+	9,  // 19: sluice.api.v1.BackupService.RecordBackup:output_type -> sluice.api.v1.RecordBackupResponse
+	11, // 20: sluice.api.v1.BackupService.ReadSnapshot:output_type -> sluice.api.v1.ReadSnapshotResponse
+	13, // 21: sluice.api.v1.BackupService.CloseSnapshot:output_type -> sluice.api.v1.CloseSnapshotResponse
+	15, // 22: sluice.api.v1.BackupService.GetLogEnds:output_type -> sluice.api.v1.GetLogEndsResponse
+	17, // 23: sluice.api.v1.BackupService.ReadLog:output_type -> sluice.api.v1.ReadLogResponse
+	1,  // 24: sluice.api.v1.BackupService.DescribeRestore:output_type -> sluice.api.v1.DescribeRestoreResponse
+	3,  // 25: sluice.api.v1.BackupService.ResumeAfterRestore:output_type -> sluice.api.v1.ResumeAfterRestoreResponse
+	17, // [17:26] is the sub-list for method output_type
+	8,  // [8:17] is the sub-list for method input_type
 	8,  // [8:8] is the sub-list for extension type_name
 	8,  // [8:8] is the sub-list for extension extendee
 	0,  // [0:8] is the sub-list for field type_name
@@ -1691,7 +1893,7 @@ func file_sluice_api_v1_backup_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_backup_proto_rawDesc), len(file_sluice_api_v1_backup_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   23,
+			NumMessages:   27,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

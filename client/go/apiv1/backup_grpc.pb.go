@@ -18,13 +18,15 @@ import (
 const _ = grpc.SupportPackageIsVersion9
 
 const (
-	BackupService_OpenSnapshot_FullMethodName   = "/sluice.api.v1.BackupService/OpenSnapshot"
-	BackupService_VerifySnapshot_FullMethodName = "/sluice.api.v1.BackupService/VerifySnapshot"
-	BackupService_RecordBackup_FullMethodName   = "/sluice.api.v1.BackupService/RecordBackup"
-	BackupService_ReadSnapshot_FullMethodName   = "/sluice.api.v1.BackupService/ReadSnapshot"
-	BackupService_CloseSnapshot_FullMethodName  = "/sluice.api.v1.BackupService/CloseSnapshot"
-	BackupService_GetLogEnds_FullMethodName     = "/sluice.api.v1.BackupService/GetLogEnds"
-	BackupService_ReadLog_FullMethodName        = "/sluice.api.v1.BackupService/ReadLog"
+	BackupService_OpenSnapshot_FullMethodName       = "/sluice.api.v1.BackupService/OpenSnapshot"
+	BackupService_VerifySnapshot_FullMethodName     = "/sluice.api.v1.BackupService/VerifySnapshot"
+	BackupService_RecordBackup_FullMethodName       = "/sluice.api.v1.BackupService/RecordBackup"
+	BackupService_ReadSnapshot_FullMethodName       = "/sluice.api.v1.BackupService/ReadSnapshot"
+	BackupService_CloseSnapshot_FullMethodName      = "/sluice.api.v1.BackupService/CloseSnapshot"
+	BackupService_GetLogEnds_FullMethodName         = "/sluice.api.v1.BackupService/GetLogEnds"
+	BackupService_ReadLog_FullMethodName            = "/sluice.api.v1.BackupService/ReadLog"
+	BackupService_DescribeRestore_FullMethodName    = "/sluice.api.v1.BackupService/DescribeRestore"
+	BackupService_ResumeAfterRestore_FullMethodName = "/sluice.api.v1.BackupService/ResumeAfterRestore"
 )
 
 // BackupServiceClient is the client API for BackupService service.
@@ -50,6 +52,10 @@ type BackupServiceClient interface {
 	GetLogEnds(ctx context.Context, in *GetLogEndsRequest, opts ...grpc.CallOption) (*GetLogEndsResponse, error)
 	// Reads applied log entries. The node keeps the log from there for five minutes, within raft.logBytesForFollowers.
 	ReadLog(ctx context.Context, in *ReadLogRequest, opts ...grpc.CallOption) (*ReadLogResponse, error)
+	// Tells whether the cluster was restored, and what waits since. Needs the permission of ListNodes.
+	DescribeRestore(ctx context.Context, in *DescribeRestoreRequest, opts ...grpc.CallOption) (*DescribeRestoreResponse, error)
+	// Lets everything that a restore has paused call the outside world, in all accounts. Idempotent.
+	ResumeAfterRestore(ctx context.Context, in *ResumeAfterRestoreRequest, opts ...grpc.CallOption) (*ResumeAfterRestoreResponse, error)
 }
 
 type backupServiceClient struct {
@@ -130,6 +136,26 @@ func (c *backupServiceClient) ReadLog(ctx context.Context, in *ReadLogRequest, o
 	return out, nil
 }
 
+func (c *backupServiceClient) DescribeRestore(ctx context.Context, in *DescribeRestoreRequest, opts ...grpc.CallOption) (*DescribeRestoreResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeRestoreResponse)
+	err := c.cc.Invoke(ctx, BackupService_DescribeRestore_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *backupServiceClient) ResumeAfterRestore(ctx context.Context, in *ResumeAfterRestoreRequest, opts ...grpc.CallOption) (*ResumeAfterRestoreResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ResumeAfterRestoreResponse)
+	err := c.cc.Invoke(ctx, BackupService_ResumeAfterRestore_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // BackupServiceServer is the server API for BackupService service.
 // All implementations must embed UnimplementedBackupServiceServer
 // for forward compatibility.
@@ -153,6 +179,10 @@ type BackupServiceServer interface {
 	GetLogEnds(context.Context, *GetLogEndsRequest) (*GetLogEndsResponse, error)
 	// Reads applied log entries. The node keeps the log from there for five minutes, within raft.logBytesForFollowers.
 	ReadLog(context.Context, *ReadLogRequest) (*ReadLogResponse, error)
+	// Tells whether the cluster was restored, and what waits since. Needs the permission of ListNodes.
+	DescribeRestore(context.Context, *DescribeRestoreRequest) (*DescribeRestoreResponse, error)
+	// Lets everything that a restore has paused call the outside world, in all accounts. Idempotent.
+	ResumeAfterRestore(context.Context, *ResumeAfterRestoreRequest) (*ResumeAfterRestoreResponse, error)
 	mustEmbedUnimplementedBackupServiceServer()
 }
 
@@ -183,6 +213,12 @@ func (UnimplementedBackupServiceServer) GetLogEnds(context.Context, *GetLogEndsR
 }
 func (UnimplementedBackupServiceServer) ReadLog(context.Context, *ReadLogRequest) (*ReadLogResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ReadLog not implemented")
+}
+func (UnimplementedBackupServiceServer) DescribeRestore(context.Context, *DescribeRestoreRequest) (*DescribeRestoreResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeRestore not implemented")
+}
+func (UnimplementedBackupServiceServer) ResumeAfterRestore(context.Context, *ResumeAfterRestoreRequest) (*ResumeAfterRestoreResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ResumeAfterRestore not implemented")
 }
 func (UnimplementedBackupServiceServer) mustEmbedUnimplementedBackupServiceServer() {}
 func (UnimplementedBackupServiceServer) testEmbeddedByValue()                       {}
@@ -331,6 +367,42 @@ func _BackupService_ReadLog_Handler(srv interface{}, ctx context.Context, dec fu
 	return interceptor(ctx, in, info, handler)
 }
 
+func _BackupService_DescribeRestore_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeRestoreRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(BackupServiceServer).DescribeRestore(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: BackupService_DescribeRestore_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(BackupServiceServer).DescribeRestore(ctx, req.(*DescribeRestoreRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _BackupService_ResumeAfterRestore_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ResumeAfterRestoreRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(BackupServiceServer).ResumeAfterRestore(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: BackupService_ResumeAfterRestore_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(BackupServiceServer).ResumeAfterRestore(ctx, req.(*ResumeAfterRestoreRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // BackupService_ServiceDesc is the grpc.ServiceDesc for BackupService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -365,6 +437,14 @@ var BackupService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ReadLog",
 			Handler:    _BackupService_ReadLog_Handler,
+		},
+		{
+			MethodName: "DescribeRestore",
+			Handler:    _BackupService_DescribeRestore_Handler,
+		},
+		{
+			MethodName: "ResumeAfterRestore",
+			Handler:    _BackupService_ResumeAfterRestore_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},

@@ -200,8 +200,10 @@ type ChannelDescription struct {
 	EncryptionConfiguration *ChannelEncryption `protobuf:"bytes,10,opt,name=encryption_configuration,json=encryptionConfiguration,proto3" json:"encryption_configuration,omitempty"`
 	// Only stored.
 	LoggingConfiguration *ChannelLogging `protobuf:"bytes,11,opt,name=logging_configuration,json=loggingConfiguration,proto3" json:"logging_configuration,omitempty"`
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	// Not in AWS: records that have arrived by this time are delivered at once, because a deletion has waited for them.
+	FlushUntilTimestamp int64 `protobuf:"varint,12,opt,name=flush_until_timestamp,json=flushUntilTimestamp,proto3" json:"flush_until_timestamp,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *ChannelDescription) Reset() {
@@ -309,6 +311,13 @@ func (x *ChannelDescription) GetLoggingConfiguration() *ChannelLogging {
 		return x.LoggingConfiguration
 	}
 	return nil
+}
+
+func (x *ChannelDescription) GetFlushUntilTimestamp() int64 {
+	if x != nil {
+		return x.FlushUntilTimestamp
+	}
+	return 0
 }
 
 // The source of a channel.
@@ -1245,7 +1254,7 @@ const file_sluice_api_v1_channel_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"e\n" +
 	"\x0fChannelResponse\x12R\n" +
-	"\x13channel_description\x18\x01 \x01(\v2!.sluice.api.v1.ChannelDescriptionR\x12channelDescription\"\xbd\x05\n" +
+	"\x13channel_description\x18\x01 \x01(\v2!.sluice.api.v1.ChannelDescriptionR\x12channelDescription\"\xf1\x05\n" +
 	"\x12ChannelDescription\x12!\n" +
 	"\fchannel_name\x18\x01 \x01(\tR\vchannelName\x12\x1f\n" +
 	"\vchannel_arn\x18\x02 \x01(\tR\n" +
@@ -1260,7 +1269,8 @@ const file_sluice_api_v1_channel_proto_rawDesc = "" +
 	"\x1cs3_destination_configuration\x18\t \x01(\v2!.sluice.api.v1.ChannelDestinationR\x1as3DestinationConfiguration\x12[\n" +
 	"\x18encryption_configuration\x18\n" +
 	" \x01(\v2 .sluice.api.v1.ChannelEncryptionR\x17encryptionConfiguration\x12R\n" +
-	"\x15logging_configuration\x18\v \x01(\v2\x1d.sluice.api.v1.ChannelLoggingR\x14loggingConfiguration\"\xbc\x01\n" +
+	"\x15logging_configuration\x18\v \x01(\v2\x1d.sluice.api.v1.ChannelLoggingR\x14loggingConfiguration\x122\n" +
+	"\x15flush_until_timestamp\x18\f \x01(\x03R\x13flushUntilTimestamp\"\xbc\x01\n" +
 	"\rChannelStream\x12\x1d\n" +
 	"\n" +
 	"stream_arn\x18\x01 \x01(\tR\tstreamArn\x12:\n" +

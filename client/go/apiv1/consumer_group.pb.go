@@ -473,12 +473,14 @@ type ShardReset struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The shard id.
 	ShardId string `protobuf:"bytes,1,opt,name=shard_id,json=shardId,proto3" json:"shard_id,omitempty"`
-	// Records that are read again.
+	// Records before the checkpoint that are read again.
 	RepeatedRecords int64 `protobuf:"varint,2,opt,name=repeated_records,json=repeatedRecords,proto3" json:"repeated_records,omitempty"`
-	// Records that are never read.
+	// Records after the checkpoint that are passed over. A running member may have read some of them.
 	SkippedRecords int64 `protobuf:"varint,3,opt,name=skipped_records,json=skippedRecords,proto3" json:"skipped_records,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The most records that are read again: a running member may have read beyond its checkpoint.
+	RepeatedRecordsMax int64 `protobuf:"varint,4,opt,name=repeated_records_max,json=repeatedRecordsMax,proto3" json:"repeated_records_max,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *ShardReset) Reset() {
@@ -528,6 +530,13 @@ func (x *ShardReset) GetRepeatedRecords() int64 {
 func (x *ShardReset) GetSkippedRecords() int64 {
 	if x != nil {
 		return x.SkippedRecords
+	}
+	return 0
+}
+
+func (x *ShardReset) GetRepeatedRecordsMax() int64 {
+	if x != nil {
+		return x.RepeatedRecordsMax
 	}
 	return 0
 }
@@ -988,8 +997,8 @@ type StreamPipe struct {
 	PipeName string `protobuf:"bytes,1,opt,name=pipe_name,json=pipeName,proto3" json:"pipe_name,omitempty"`
 	// The target: a queue of the same account. Empty if there is a handler.
 	QueueName string `protobuf:"bytes,2,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
-	// A filter policy of SNS, or a JSON list of Lambda's patterns, for records or messages that are JSON objects. At most
-	// 4096 bytes; empty passes all. A queue's other messages are deleted.
+	// A filter policy of SNS, or a JSON list of Lambda's patterns, for records or messages that are JSON. At most 4096
+	// bytes; empty passes all. A queue's other messages are deleted, so no other pipe may take from that queue.
 	FilterPolicy string `protobuf:"bytes,3,opt,name=filter_policy,json=filterPolicy,proto3" json:"filter_policy,omitempty"`
 	// The target, instead of a queue.
 	Handler *PipeHandler `protobuf:"bytes,4,opt,name=handler,proto3" json:"handler,omitempty"`
@@ -1420,12 +1429,13 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\"O\n" +
 	"\x1aResetConsumerGroupResponse\x121\n" +
-	"\x06shards\x18\x01 \x03(\v2\x19.sluice.api.v1.ShardResetR\x06shards\"{\n" +
+	"\x06shards\x18\x01 \x03(\v2\x19.sluice.api.v1.ShardResetR\x06shards\"\xad\x01\n" +
 	"\n" +
 	"ShardReset\x12\x19\n" +
 	"\bshard_id\x18\x01 \x01(\tR\ashardId\x12)\n" +
 	"\x10repeated_records\x18\x02 \x01(\x03R\x0frepeatedRecords\x12'\n" +
-	"\x0fskipped_records\x18\x03 \x01(\x03R\x0eskippedRecords\"{\n" +
+	"\x0fskipped_records\x18\x03 \x01(\x03R\x0eskippedRecords\x120\n" +
+	"\x14repeated_records_max\x18\x04 \x01(\x03R\x12repeatedRecordsMax\"{\n" +
 	"\x1aDeleteConsumerGroupRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12\x1d\n" +

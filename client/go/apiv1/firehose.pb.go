@@ -523,9 +523,11 @@ type DeliveryStreamDescription struct {
 	// Not in AWS: whether deliveries are paused.
 	Paused bool `protobuf:"varint,12,opt,name=paused,proto3" json:"paused,omitempty"`
 	// Not in AWS: why its last delivery has failed; up to five seconds old.
-	LastError     string `protobuf:"bytes,13,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	LastError string `protobuf:"bytes,13,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
+	// Not in AWS: records that have arrived by this time are delivered at once, because a deletion has waited for them.
+	FlushUntilTimestamp int64 `protobuf:"varint,14,opt,name=flush_until_timestamp,json=flushUntilTimestamp,proto3" json:"flush_until_timestamp,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *DeliveryStreamDescription) Reset() {
@@ -647,6 +649,13 @@ func (x *DeliveryStreamDescription) GetLastError() string {
 		return x.LastError
 	}
 	return ""
+}
+
+func (x *DeliveryStreamDescription) GetFlushUntilTimestamp() int64 {
+	if x != nil {
+		return x.FlushUntilTimestamp
+	}
+	return 0
 }
 
 // One field is set.
@@ -1047,7 +1056,7 @@ type DeleteDeliveryStreamRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Name of the delivery stream.
 	DeliveryStreamName string `protobuf:"bytes,1,opt,name=delivery_stream_name,json=deliveryStreamName,proto3" json:"delivery_stream_name,omitempty"`
-	// Has no effect.
+	// Also deletes it if the records that wait cannot be delivered within 15 seconds.
 	AllowForceDelete bool `protobuf:"varint,2,opt,name=allow_force_delete,json=allowForceDelete,proto3" json:"allow_force_delete,omitempty"`
 	// Makes a retry within two minutes take effect once; at most 64 characters.
 	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -2329,7 +2338,7 @@ const file_sluice_api_v1_firehose_proto_rawDesc = "" +
 	"\x1eexclusive_start_destination_id\x18\x03 \x01(\tR\x1bexclusiveStartDestinationIdB\b\n" +
 	"\x06_limit\"\x8a\x01\n" +
 	"\x1eDescribeDeliveryStreamResponse\x12h\n" +
-	"\x1bdelivery_stream_description\x18\x01 \x01(\v2(.sluice.api.v1.DeliveryStreamDescriptionR\x19deliveryStreamDescription\"\xef\x05\n" +
+	"\x1bdelivery_stream_description\x18\x01 \x01(\v2(.sluice.api.v1.DeliveryStreamDescriptionR\x19deliveryStreamDescription\"\xa3\x06\n" +
 	"\x19DeliveryStreamDescription\x120\n" +
 	"\x14delivery_stream_name\x18\x01 \x01(\tR\x12deliveryStreamName\x12.\n" +
 	"\x13delivery_stream_arn\x18\x02 \x01(\tR\x11deliveryStreamArn\x124\n" +
@@ -2346,7 +2355,8 @@ const file_sluice_api_v1_firehose_proto_rawDesc = "" +
 	"\x15has_more_destinations\x18\v \x01(\bR\x13hasMoreDestinations\x12\x16\n" +
 	"\x06paused\x18\f \x01(\bR\x06paused\x12\x1d\n" +
 	"\n" +
-	"last_error\x18\r \x01(\tR\tlastErrorB\x18\n" +
+	"last_error\x18\r \x01(\tR\tlastError\x122\n" +
+	"\x15flush_until_timestamp\x18\x0e \x01(\x03R\x13flushUntilTimestampB\x18\n" +
 	"\x16_last_update_timestamp\"\xe2\x01\n" +
 	"\x0eDeliverySource\x12a\n" +
 	"\x1ddirect_put_source_description\x18\x01 \x01(\v2\x1e.sluice.api.v1.DirectPutSourceR\x1adirectPutSourceDescription\x12m\n" +

@@ -31,11 +31,11 @@ type Message struct {
 	Md5OfBody string `protobuf:"bytes,3,opt,name=md5_of_body,json=md5OfBody,proto3" json:"md5_of_body,omitempty"`
 	// The body as sent.
 	Body string `protobuf:"bytes,4,opt,name=body,proto3" json:"body,omitempty"`
-	// The requested system attributes by AWS name.
+	// The requested system attributes by AWS name. `All` adds sluice.priority and sluice.millisToLive, if it has them.
 	Attributes map[string]string `protobuf:"bytes,5,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// MD5 of the returned user attributes in the AWS encoding; empty when there are none.
 	Md5OfMessageAttributes string `protobuf:"bytes,6,opt,name=md5_of_message_attributes,json=md5OfMessageAttributes,proto3" json:"md5_of_message_attributes,omitempty"`
-	// The requested user attributes.
+	// The requested user attributes, never sluice.idempotencyKey.
 	MessageAttributes map[string]*MessageAttributeValue `protobuf:"bytes,7,rep,name=message_attributes,json=messageAttributes,proto3" json:"message_attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Extension: how the message became a dead letter; absent when it is not one.
 	DeadLetter    *DeadLetterStory `protobuf:"bytes,90,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`

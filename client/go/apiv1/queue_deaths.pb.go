@@ -640,6 +640,8 @@ type UndoRedriveRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Handle of the redrive. It must have ended and be among the last 10 moves out of its queue.
 	RedriveHandle string `protobuf:"bytes,1,opt,name=redrive_handle,json=redriveHandle,proto3" json:"redrive_handle,omitempty"`
+	// See CreateQueueRequest.request_id.
+	RequestId     string `protobuf:"bytes,2,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -677,6 +679,13 @@ func (*UndoRedriveRequest) Descriptor() ([]byte, []int) {
 func (x *UndoRedriveRequest) GetRedriveHandle() string {
 	if x != nil {
 		return x.RedriveHandle
+	}
+	return ""
+}
+
+func (x *UndoRedriveRequest) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
 	}
 	return ""
 }
@@ -782,9 +791,11 @@ const file_sluice_api_v1_queue_deaths_proto_rawDesc = "" +
 	"request_id\x18\x05 \x01(\tR\trequestIdB$\n" +
 	"\"_max_number_of_messages_per_second\"C\n" +
 	"\x1aRedriveDeadLettersResponse\x12%\n" +
-	"\x0eredrive_handle\x18\x01 \x01(\tR\rredriveHandle\";\n" +
+	"\x0eredrive_handle\x18\x01 \x01(\tR\rredriveHandle\"Z\n" +
 	"\x12UndoRedriveRequest\x12%\n" +
-	"\x0eredrive_handle\x18\x01 \x01(\tR\rredriveHandle\"8\n" +
+	"\x0eredrive_handle\x18\x01 \x01(\tR\rredriveHandle\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x02 \x01(\tR\trequestId\"8\n" +
 	"\x13UndoRedriveResponse\x12!\n" +
 	"\ftask_handles\x18\x01 \x03(\tR\vtaskHandlesB>\n" +
 	"\x10io.sluice.api.v1B\x10QueueDeathsProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"

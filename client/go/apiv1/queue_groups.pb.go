@@ -419,7 +419,10 @@ type SkipMessageGroupHeadRequest struct {
 	// True to delete the message; false to move it to the dead-letter queue of the RedrivePolicy, which is then required.
 	Discard bool `protobuf:"varint,3,opt,name=discard,proto3" json:"discard,omitempty"`
 	// See CreateQueueRequest.request_id.
-	RequestId     string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	RequestId string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// The message to remove; the call is refused if another one is the first. If empty, the first message must be stuck:
+	// a receive of it has failed, or its group is parked. With `discard` it must have failed, and not be in flight.
+	MessageId     string `protobuf:"bytes,5,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -478,6 +481,13 @@ func (x *SkipMessageGroupHeadRequest) GetDiscard() bool {
 func (x *SkipMessageGroupHeadRequest) GetRequestId() string {
 	if x != nil {
 		return x.RequestId
+	}
+	return ""
+}
+
+func (x *SkipMessageGroupHeadRequest) GetMessageId() string {
+	if x != nil {
+		return x.MessageId
 	}
 	return ""
 }
@@ -877,13 +887,15 @@ const file_sluice_api_v1_queue_groups_proto_rawDesc = "" +
 	"\x0fhead_message_id\x18\x06 \x01(\tR\rheadMessageId\x12,\n" +
 	"\x12head_receive_count\x18\a \x01(\x03R\x10headReceiveCount\x12'\n" +
 	"\x0fsince_timestamp\x18\b \x01(\x03R\x0esinceTimestamp\x126\n" +
-	"\x17blocked_until_timestamp\x18\t \x01(\x03R\x15blockedUntilTimestamp\"\x9d\x01\n" +
+	"\x17blocked_until_timestamp\x18\t \x01(\x03R\x15blockedUntilTimestamp\"\xbc\x01\n" +
 	"\x1bSkipMessageGroupHeadRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12(\n" +
 	"\x10message_group_id\x18\x02 \x01(\tR\x0emessageGroupId\x12\x18\n" +
 	"\adiscard\x18\x03 \x01(\bR\adiscard\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x04 \x01(\tR\trequestId\"=\n" +
+	"request_id\x18\x04 \x01(\tR\trequestId\x12\x1d\n" +
+	"\n" +
+	"message_id\x18\x05 \x01(\tR\tmessageId\"=\n" +
 	"\x1cSkipMessageGroupHeadResponse\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\"\x7f\n" +

@@ -388,7 +388,7 @@ type ListMessageMoveTasksResultEntry struct {
 	TargetQueues []string `protobuf:"bytes,92,rep,name=target_queues,json=targetQueues,proto3" json:"target_queues,omitempty"`
 	// Extension: number of dead letters that the redrive could not move because they, or earlier messages of their group,
 	// were in flight or delayed. While the redrive runs, they are those of the current pass through the queue and are
-	// retried. The redrive completes when none could be moved for ten minutes.
+	// retried. When none could be moved for ten minutes, the redrive fails with `MessagesLeftBehind`.
 	LeftBehind    int64 `protobuf:"varint,93,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -171,7 +171,7 @@ type DeleteStreamRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Name of the stream: 1 to 128 letters, digits, hyphens, underscores and dots.
 	StreamName string `protobuf:"bytes,1,opt,name=stream_name,json=streamName,proto3" json:"stream_name,omitempty"`
-	// Also deletes its registered consumers. Without it, a stream that has any is not deleted.
+	// Also deletes it if it has registered consumers, or records that a delivery stream cannot write within 15 seconds.
 	EnforceConsumerDeletion bool `protobuf:"varint,2,opt,name=enforce_consumer_deletion,json=enforceConsumerDeletion,proto3" json:"enforce_consumer_deletion,omitempty"`
 	// ARN of the stream; a request needs the name or the ARN.
 	StreamArn string `protobuf:"bytes,3,opt,name=stream_arn,json=streamArn,proto3" json:"stream_arn,omitempty"`
