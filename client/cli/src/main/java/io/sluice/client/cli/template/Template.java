@@ -222,6 +222,8 @@ public final class Template {
             noteUnread(resource, Stream.concat(unread.stream().filter(harmful.negate()), beside));
         } else if (type.equals("AWS::Kinesis::ResourcePolicy") && stack.isEnabled(resource)) {
             resources.omit(resource, "a template cannot set the policy of a stream; use PutResourcePolicy");
+        } else if (type.matches("AWS::(CloudFormation::Stack|Serverless::Application)") && stack.isEnabled(resource)) {
+            resources.omit(resource, "a nested stack may have queues, topics or streams; apply its template by itself");
         } else if (!explained.contains(resource) && !resources.taken.contains(resource)) {
             boolean known = declaration(type)
                     .or(() -> deliveryStream(type))

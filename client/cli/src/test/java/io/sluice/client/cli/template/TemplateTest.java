@@ -358,6 +358,8 @@ final class TemplateTest {
             AWS::SQS::Queue              | RedrivePolcy: {}                  | 1
             AWS::SNS::Topic              | DeliveryStatusLogging: []         | 0
             AWS::Kinesis::ResourcePolicy | ResourceArn: a                    | 1
+            AWS::CloudFormation::Stack   | TemplateURL: a                    | 1
+            AWS::Serverless::Application | Location: a                       | 1
             AWS::DynamoDB::Table         | TableName: t                      | 0
             $firehose                    | $http {Url: u, AccessKey: k}}     | 0
             $firehose                    | $http {Url: u, AccessKey: $ssm}}  | 1
