@@ -62,14 +62,15 @@ export async function fill(values) {
   for (const [name, value] of Object.entries(values)) await page.locator(`[name=${name}]`).last().fill(value);
 }
 
-/** Goes through a dialog, which must tell the effect if one is given. */
-export async function act(name, { within, values, effect }) {
+/** Goes through a dialog, which must tell the effect and the result if they are given. */
+export async function act(name, { within, values, effect, result }) {
   const dialog = page.getByRole('dialog');
   await press(name, within);
   await fill(values ?? {});
   if (values && effect) await press('Preview', dialog);
   if (effect) await sees(effect);
   await press(name, dialog);
+  if (result) await sees(result).then(() => press('Close', dialog));
   await dialog.waitFor({ state: 'hidden' }).catch(async () => assert.fail(await dialog.innerText()));
 }
 

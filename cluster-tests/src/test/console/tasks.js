@@ -87,6 +87,7 @@ async function splitAHotShardAndResetAGroup() {
     within: page.locator('section', { hasText: 'analytics' }),
     values: { at: '2020-01-01T00:00' },
     effect: '1 record will be read again, and 0 skipped',
+    result: 'It is reset. 1 record',
   });
   await check('consumers');
 }

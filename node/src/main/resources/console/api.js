@@ -12,6 +12,10 @@ export class ApiError extends Error {
     super(message);
     this.status = status;
   }
+
+  leavesOutcomeUnknown() {
+    return this.status === 0 || this.status >= 500;
+  }
 }
 
 export const hasCredentials = () => Boolean(sessionStorage.getItem(KEY));
@@ -25,13 +29,36 @@ export function setCredentials(credentials) {
   location.reload();
 }
 
+/** @typedef {{[M in keyof Api.Methods]: Api.Methods[M][0] extends {requestId: string} ? M : never}[keyof Api.Methods]} Changing */
 /**
- * @template {keyof Api.Methods} M
- * @param {M} method
- * @param {Api.Given<Api.Methods[M][0]>} request
- * @returns {Promise<Api.Methods[M][1]>}
+ * @template {keyof Api.Methods} Allowed
+ * @typedef {<M extends Allowed>(method: M, request: Api.Given<Api.Methods[M][0]>) => Promise<Api.Methods[M][1]>} Call
  */
-export async function call(method, request) {
+
+/**
+ * For methods without a request id, and for the dry run of a reset. The others need `changes`.
+ * @type {Call<Exclude<keyof Api.Methods, Changing> | 'ConsumerGroup/ResetConsumerGroup'>}
+ */
+export const call = post;
+
+export const newAttemptId = () =>
+  Array.from(crypto.getRandomValues(new Uint8Array(8)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+
+/**
+ * Numbers the calls of an attempt as the clients do, so that they take effect once if the attempt is repeated.
+ * @param {string} attemptId
+ * @returns {Call<Changing>}
+ */
+export function changes(attemptId) {
+  let calls = 0;
+  return (method, request) => post(method, { ...request, requestId: `${attemptId}-${++calls}` });
+}
+
+/**
+ * @param {string} method
+ * @param {unknown} request
+ */
+async function post(method, request) {
   const headers = new Headers({ 'content-type': 'application/json' });
   if (hasCredentials()) headers.set('authorization', `Bearer ${sessionStorage.getItem(KEY)}`);
   const response = await fetch(`/sluice.api.v1.${method.replace('/', 'Service/')}`, {

@@ -2,7 +2,8 @@
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { call, hasCredentials, setCredentials } from './api.js';
-import { Dialogs, inputs, submitted } from './forms.js';
+import { Dialogs } from './dialog.js';
+import { inputs, submitted } from './forms.js';
 import { useLoad } from './load.js';
 import { Cluster, health, otherConsoles, readCluster } from './pages/cluster.js';
 import { Firehose } from './pages/firehose.js';

@@ -1,25 +1,13 @@
 // Filters, which change the URL, and actions, which change the cluster after a dialog.
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { parseAttributes } from './format.js';
 import { refresh } from './load.js';
-import { html, notice } from './parts.js';
+import { html } from './parts.js';
 import { currentRoute, here } from './route.js';
 
-/** @typedef {import('./parts.js').Content} Content */
 /** @typedef {Record<string, string>} Values */
 /**
  * @typedef {{label: string, value?: string, example?: string, type?: string, lines?: number, options?: Values,
  *   required?: boolean, pattern?: string}} Field
- */
-/**
- * @typedef {object} Action
- * @property {string} title
- * @property {Record<string, Field>} [fields]
- * @property {'primary' | 'bad'} [style]
- * @property {(values: Values) => string | Promise<string>} [effect] what it will do; shown before it can be
- *   confirmed
- * @property {(values: Values) => Promise<unknown>} run
- * @property {boolean} [showsResult] keeps the dialog open with the content that `run` returns
  */
 
 /** @type {Record<string, Field>} */
@@ -53,8 +41,11 @@ export function inputs(fields) {
  */
 export const submitted = (use) => (/** @type {SubmitEvent} */ event) => {
   event.preventDefault();
-  use(/** @type {Values} */ (Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)))));
+  use(valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget)));
 };
+
+/** @param {HTMLFormElement} form */
+export const valuesOf = (form) => /** @type {Values} */ (Object.fromEntries(new FormData(form)));
 
 /** @param {Record<string, Field>} fields by the name of their parameter */
 export function filters(fields) {
@@ -72,8 +63,9 @@ export function filters(fields) {
 
 /**
  * A button that opens the action's dialog.
+ * @template S
  * @param {string} label
- * @param {Action} given
+ * @param {import('./action.js').Action<S>} given
  */
 export const action = (label, given) =>
   html`<button
@@ -82,71 +74,6 @@ export const action = (label, given) =>
   >
     ${label}
   </button>`;
-
-/** Stands outside the page, so that a refresh does not close a dialog. */
-export function Dialogs() {
-  const [open, setOpen] = useState(/** @type {Action | undefined} */ (undefined));
-  const [toast, setToast] = useState('');
-  useEffect(() => addEventListener('action', (event) => setOpen(/** @type {CustomEvent} */ (event).detail)), []);
-  useEffect(() => {
-    const timer = setTimeout(() => setToast(''), 4000);
-    return () => clearTimeout(timer);
-  }, [toast]);
-  return [
-    open &&
-      html`<${Dialog}
-        key=${open}
-        ...${open}
-        onClose=${() => setOpen((now) => (now === open ? undefined : now))}
-        onDone=${() => setToast(`${open.title}: done`)}
-      />`,
-    html`<div class="toast" role="status">${toast}</div>`,
-  ];
-}
-
-/** @param {Action & {label: string, onClose: () => void, onDone: () => void}} props */
-function Dialog({ label, title, fields, style, effect, run, showsResult, onClose, onDone }) {
-  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  const [state, setState] = useState(
-    /** @type {{busy?: boolean, told?: string, toldFor?: string, error?: string, result?: unknown}} */ ({}),
-  );
-
-  /** @param {Values} values */
-  async function step(values) {
-    setState({ ...state, busy: true });
-    try {
-      const toldFor = JSON.stringify(values);
-      if (effect && state.toldFor !== toldFor) return setState({ told: await effect(values), toldFor });
-      const result = await run(values);
-      refresh();
-      if (showsResult) return setState({ result });
-      onDone();
-      dialog.current?.close();
-    } catch (error) {
-      setState({ error: error instanceof Error ? error.message : String(error) });
-    }
-  }
-
-  useLayoutEffect(() => {
-    dialog.current?.showModal();
-    if (effect && !fields) step({});
-  }, []);
-  return html`<dialog ref=${dialog} aria-label=${title} onClose=${onClose}>
-    <form onSubmit=${submitted(step)} onInput=${() => state.told && !state.busy && setState({})}>
-      <h2>${title}</h2>
-      ${inputs(fields ?? {})}
-      <div aria-live="polite">
-        ${state.told && notice('warn', state.told)}${state.error && notice('bad', state.error)}${state.result}
-      </div>
-      <div class="buttons">
-        <button type="button" onClick=${() => dialog.current?.close()}>${state.result ? 'Close' : 'Cancel'}</button>
-        <button class="primary ${style ?? ''}" disabled=${state.busy}>
-          ${state.busy ? 'Working…' : effect && !state.told ? 'Preview' : label}
-        </button>
-      </div>
-    </form>
-  </dialog>`;
-}
 
 /**
  * The form of a message for a queue or topic.
@@ -161,9 +88,10 @@ export const messageFields = (target) => ({
  * What that form adds to the body.
  * @param {string} target
  * @param {Values} values
+ * @param {string} attemptId
  */
-export const messageOptions = (target, { attributes, group }) => ({
+export const messageOptions = (target, { attributes, group }, attemptId) => ({
   messageAttributes: parseAttributes(attributes),
   messageGroupId: group || undefined,
-  messageDeduplicationId: target.endsWith('.fifo') ? crypto.getRandomValues(new Uint32Array(4)).join('-') : undefined,
+  messageDeduplicationId: target.endsWith('.fifo') ? attemptId : undefined,
 });

@@ -189,7 +189,10 @@ const nodeTable = (nodes, zones) =>
             draining
               ? 'It will lead tablets again.'
               : `It will hand over the lead of ${some(tabletsLed, 'tablet')}, and keep its data.`,
-          run: () => call('Admin/DrainNode', { nodeId, undrain: draining }),
+          run: () =>
+            call('Admin/DrainNode', { nodeId, undrain: draining }).then(({ transferred }) =>
+              draining ? undefined : `it handed over the lead of ${some(transferred, 'tablet')}.`,
+            ),
         }),
       ),
   });

@@ -29,13 +29,6 @@ export function Consumers({ name: streamName, query: { page } }) {
 function Group({ streamName, groupName }) {
   const group = { streamName, groupName };
   const found = useLoad(() => call('ConsumerGroup/DescribeConsumerGroup', group), []);
-  /** @type {(values: Record<string, string>, dryRun: boolean) => Promise<Api.ResetConsumerGroupResponse>} */
-  const reset = ({ type, at }, dryRun) =>
-    call('ConsumerGroup/ResetConsumerGroup', {
-      ...group,
-      dryRun,
-      position: { type, timestamp: at && type === 'AT_TIMESTAMP' ? String(Date.parse(at)) : undefined },
-    });
   return card(
     groupName,
     loaded(found, ({ memberNames, shards }) => {
@@ -54,28 +47,49 @@ function Group({ streamName, groupName }) {
         ),
       ];
     }),
-    action('Reset', {
-      title: `Reset ${groupName}`,
-      fields: {
-        type: {
-          label: 'Position',
-          options: { AT_TIMESTAMP: 'a time', TRIM_HORIZON: 'the oldest record', LATEST: 'the end' },
-        },
-        at: { label: 'That time', type: 'datetime-local' },
-      },
-      effect: (values) =>
-        reset(values, true).then(
-          ({ shards }) =>
-            `${some(sum(shards.map((one) => one.repeatedRecords)), 'record')} will be read again, and ${count(sum(shards.map((one) => one.skippedRecords)))} skipped.`,
-        ),
-      run: (values) => reset(values, false),
-    }),
+    reset(group),
     !groupName.startsWith('pipe:') &&
       action('Delete group', {
         title: `Delete the consumer group ${groupName}`,
         style: 'bad',
-        effect: () => `${some(found.data?.shards.length ?? 0, 'checkpoint')} will be deleted. The records stay.`,
-        run: () => call('ConsumerGroup/DeleteConsumerGroup', group),
+        effect: () => 'Its checkpoints will be deleted. The records stay.',
+        run: (_, { change }) => change('ConsumerGroup/DeleteConsumerGroup', group),
       }),
   );
+}
+
+/** @param {{streamName: string, groupName: string}} group */
+function reset(group) {
+  const request = (/** @type {Record<string, string>} */ { type, at }) => ({
+    ...group,
+    position: { type, timestamp: at && type === 'AT_TIMESTAMP' ? String(Date.parse(at)) : undefined },
+  });
+  return action('Reset', {
+    title: `Reset ${group.groupName}`,
+    showsResult: true,
+    fields: {
+      type: {
+        label: 'Position',
+        options: { AT_TIMESTAMP: 'a time', TRIM_HORIZON: 'the oldest record', LATEST: 'the end' },
+      },
+      at: { label: 'That time', type: 'datetime-local' },
+    },
+    read: (values) => call('ConsumerGroup/ResetConsumerGroup', { ...request(values), dryRun: true }),
+    effect: resetCounts,
+    run: async (values, { change, seen, isRepeat }) => {
+      const done = await change('ConsumerGroup/ResetConsumerGroup', request(values));
+      // A repeat counts from where the first try may have put the checkpoints.
+      return notice('good', 'It is reset. ', resetCounts(isRepeat ? seen : done));
+    },
+  });
+}
+
+/** @param {Api.ResetConsumerGroupResponse} response */
+function resetCounts({ shards }) {
+  const repeated = sum(shards.map((one) => one.repeatedRecords));
+  const most = sum(shards.map((one) => one.repeatedRecordsMax));
+  const skipped = count(sum(shards.map((one) => one.skippedRecords)));
+  return most > repeated
+    ? `${count(repeated)} to ${some(most, 'record')} will be read again, and ${skipped} skipped. Only a running member knows how far it has read beyond its checkpoint.`
+    : `${some(repeated, 'record')} will be read again, and ${skipped} skipped.`;
 }

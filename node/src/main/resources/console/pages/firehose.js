@@ -59,13 +59,13 @@ function actions({ deliveryStreamName, paused }) {
       title: `${verb} the delivery stream ${deliveryStreamName}`,
       effect: () =>
         paused ? 'It goes on where it stopped.' : 'Records wait until they expire; direct puts for 24 hours.',
-      run: () => call('Firehose/SetDeliveryStreamPaused', { deliveryStreamName, paused: !paused }),
+      run: (_, { change }) => change('Firehose/SetDeliveryStreamPaused', { deliveryStreamName, paused: !paused }),
     }),
     action('Delete', {
       title: `Delete the delivery stream ${deliveryStreamName}`,
       style: 'bad',
       effect: () => 'Direct puts that it has not delivered will be deleted. Its files stay.',
-      run: () => call('Firehose/DeleteDeliveryStream', { deliveryStreamName }),
+      run: (_, { change }) => change('Firehose/DeleteDeliveryStream', { deliveryStreamName }),
     }),
   );
 }

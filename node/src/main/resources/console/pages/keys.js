@@ -1,6 +1,5 @@
 // Access keys.
 import { call } from '../api.js';
-import { duration } from '../format.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
 import { buttons, card, clipped, empty, facts, heading, loaded, notice, pager, table, time } from '../parts.js';
@@ -14,7 +13,8 @@ const FIELDS = {
 
 /** @param {import('../route.js').Route} route */
 export function Keys({ query: { page } }) {
-  const found = useLoad(() => call('Admin/ListAccessKeys', { nextToken: page, maxResults: 100 }), [page]);
+  const list = () => call('Admin/ListAccessKeys', { nextToken: page, maxResults: 100 });
+  const found = useLoad(list, [page]);
   return [
     heading(
       'Access keys',
@@ -42,8 +42,12 @@ export function Keys({ query: { page } }) {
                 action('Delete', {
                   title: `Delete the key ${name}`,
                   style: 'bad',
-                  effect: () =>
-                    `Programs with this key will be refused. ${Number(lastUsedTimestamp) ? `It was used ${duration(Date.now() - Number(lastUsedTimestamp))} ago.` : 'No use of it is recorded.'}`,
+                  read: async () =>
+                    Number(
+                      (await list()).keys.find((key) => key.keyId === keyId)?.lastUsedTimestamp ?? lastUsedTimestamp,
+                    ),
+                  effect: (usedMillis) =>
+                    `Programs with this key will be refused. ${usedMillis ? `It was last used at ${new Date(usedMillis).toLocaleString('sv')}.` : 'No use of it is recorded.'}`,
                   run: () => call('Admin/DeleteAccessKey', { keyId }),
                 }),
               ),
@@ -56,9 +60,12 @@ export function Keys({ query: { page } }) {
   ];
 }
 
-/** @param {Record<string, string>} values */
-async function create({ name, account, allow, on }) {
+/**
+ * @param {Record<string, string>} values
+ * @param {import('../action.js').Attempt<unknown>} attempt
+ */
+async function create({ name, account, allow, on }, { change }) {
   const [actions, resources] = [allow, on].map((list) => list.split(/[\s,]+/).filter(Boolean));
-  const { key, secret } = await call('Admin/CreateAccessKey', { name, account, actions, resources });
+  const { key, secret } = await change('Admin/CreateAccessKey', { name, account, actions, resources });
   return [notice('warn', 'Copy the secret now. It is not shown again.'), facts({ Id: key?.keyId, Secret: secret })];
 }

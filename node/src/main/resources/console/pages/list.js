@@ -4,7 +4,6 @@ import { count, duration } from '../format.js';
 import { action, filters } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, card, empty, heading, hint, loaded, notice, pager, resourceLink, table } from '../parts.js';
-import { go } from '../route.js';
 import { limitBar, queueLimit, size, sizeNote } from '../sizes.js';
 
 const PAGE = 100;
@@ -17,7 +16,7 @@ const NAME = { name: { label: 'Name (ending in .fifo for ordered delivery)', req
  * @typedef {object} Kind
  * @property {string} title
  * @property {Record<string, import('../forms.js').Field>} fields
- * @property {(values: Record<string, string>) => Promise<unknown>} create
+ * @property {(values: Record<string, string>, change: import('./settings.js').Change) => Promise<unknown>} create
  * @property {Record<string, (one: Api.ResourceSummary) => import('../parts.js').Content>} cells
  */
 
@@ -26,7 +25,7 @@ const KINDS = {
   queue: {
     title: 'Queues',
     fields: NAME,
-    create: ({ name }) => call('Queue/CreateQueue', { queueName: name, attributes: fifo(name, 'FifoQueue') }),
+    create: ({ name }, change) => change('Queue/CreateQueue', { queueName: name, attributes: fifo(name, 'FifoQueue') }),
     cells: {
       '#Waiting': (one) => count(one.backlog),
       '#In flight': (one) => count(one.inFlight),
@@ -41,7 +40,7 @@ const KINDS = {
   topic: {
     title: 'Topics',
     fields: NAME,
-    create: ({ name }) => call('Topic/CreateTopic', { name, attributes: fifo(name, 'FifoTopic') }),
+    create: ({ name }, change) => change('Topic/CreateTopic', { name, attributes: fifo(name, 'FifoTopic') }),
     cells: {
       '#Subscriptions': (one) => count(one.subscriptions),
       '#Undelivered': (one) => count(one.backlog),
@@ -55,7 +54,8 @@ const KINDS = {
       name: { label: 'Name', required: true },
       shards: { label: 'Shards', type: 'number', value: '2', required: true },
     },
-    create: ({ name, shards }) => call('Stream/CreateStream', { streamName: name, shardCount: Number(shards) }),
+    create: ({ name, shards }, change) =>
+      change('Stream/CreateStream', { streamName: name, shardCount: Number(shards) }),
     cells: {
       'Slowest consumer group': (one) => one.slowestGroup,
       '#Unread': (one) => count(one.backlog),
@@ -83,7 +83,8 @@ export function List({ section, query: { search, order, page } }) {
         title: `Create a ${kind}`,
         style: 'primary',
         fields,
-        run: (values) => create(values).then(() => go(section, values.name)),
+        run: (values, { change }) => create(values, change),
+        leadsTo: ({ name }) => [section, name],
       }),
     ),
     card('', [

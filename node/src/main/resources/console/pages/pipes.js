@@ -41,7 +41,8 @@ export function Pipes({ source }) {
       action('Create pipe', {
         title: 'Create a pipe',
         fields: { ...NAME, queueName: { label: 'Queue', required: true }, ...READING },
-        run: ({ type, ...pipe }) => call('ConsumerGroup/CreatePipe', { ...source, pipe, startingPosition: { type } }),
+        run: ({ type, ...pipe }, { change }) =>
+          change('ConsumerGroup/CreatePipe', { ...source, pipe, startingPosition: { type } }),
       }),
     action('Add handler', {
       title: 'Create a pipe to an HTTP handler',
@@ -58,8 +59,8 @@ export function Pipes({ source }) {
               },
             }),
       },
-      run: ({ url, concurrency, format, type, ...pipe }) =>
-        call('ConsumerGroup/CreatePipe', {
+      run: ({ url, concurrency, format, type, ...pipe }, { change }) =>
+        change('ConsumerGroup/CreatePipe', {
           ...source,
           pipe: { ...pipe, handler: { urls: [url], concurrency: Number(concurrency), format } },
           startingPosition: ofStream ? { type } : undefined,
@@ -84,13 +85,13 @@ function actions(source, { pipeName, paused }) {
     action(`${verb} pipe`, {
       title: `${verb} the pipe ${pipeName}`,
       effect: () => (paused ? 'It goes on where it stopped.' : 'Running calls end, and all else waits in the source.'),
-      run: () => call('ConsumerGroup/SetPipePaused', { ...source, pipeName, paused: !paused }),
+      run: (_, { change }) => change('ConsumerGroup/SetPipePaused', { ...source, pipeName, paused: !paused }),
     }),
     action('Delete pipe', {
       title: `Delete the pipe ${pipeName}`,
       style: 'bad',
       effect: () => 'Its target will get nothing more. No record or message is deleted.',
-      run: () => call('ConsumerGroup/DeletePipe', { ...source, pipeName }),
+      run: (_, { change }) => change('ConsumerGroup/DeletePipe', { ...source, pipeName }),
     }),
   );
 }

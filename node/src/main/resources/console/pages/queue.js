@@ -1,11 +1,10 @@
 // One queue.
 import { call, summary } from '../api.js';
 import { chart, useHistory } from '../chart.js';
-import { count, duration, some, sum } from '../format.js';
+import { count, duration, nameOf, some, sum } from '../format.js';
 import { action, messageFields, messageOptions } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, card, columns, facts, figures, heading, html, loaded, notice, resourceLink, tabs } from '../parts.js';
-import { go } from '../route.js';
 import { percent, queueLimit, size, sizeNote } from '../sizes.js';
 import { DeadLetters } from './dead-letters.js';
 import { MessageGroups } from './message-groups.js';
@@ -13,6 +12,9 @@ import { Messages } from './messages.js';
 import { Pipes } from './pipes.js';
 import { Schedules } from './schedules.js';
 import { settingsTable } from './settings.js';
+
+const SOON_MILLIS = 60_000;
+const COUNTED_MAX = 1000;
 
 const SETTINGS = {
   VisibilityTimeout: 'Seconds for which a received message is hidden',
@@ -31,10 +33,9 @@ const SETTINGS = {
 export function Queue(route) {
   const { name } = route;
   const found = useLoad(() => summary('queue', name), []);
-  const loss = async () => {
-    const { backlog, inFlight, delayed } = await summary('queue', name);
-    return `${some(sum([backlog, inFlight, delayed]), 'message')} will be deleted. This cannot be undone.`;
-  };
+  const read = () => countMessages(name);
+  const effect = (/** @type {number} */ held) => `${some(held, 'message')} will be deleted. This cannot be undone.`;
+  const result = (/** @type {number} */ held) => `done. It held ${some(held, 'message')} just before.`;
   return [
     heading(
       name,
@@ -42,14 +43,17 @@ export function Queue(route) {
       action('Purge', {
         title: `Purge ${name}`,
         style: 'bad',
-        effect: loss,
-        run: () => call('Queue/PurgeQueue', { queueUrl: name }),
+        read,
+        effect,
+        run: (_, { change, seen }) => change('Queue/PurgeQueue', { queueUrl: name }).then(() => result(seen)),
       }),
       action('Delete', {
         title: `Delete ${name} with its schedules and pipes`,
         style: 'bad',
-        effect: loss,
-        run: () => call('Queue/DeleteQueue', { queueUrl: name }).then(() => go('queues')),
+        read,
+        effect,
+        run: (_, { change, seen }) => change('Queue/DeleteQueue', { queueUrl: name }).then(() => result(seen)),
+        leadsTo: () => ['queues'],
       }),
     ),
     loaded(found, (resource) => [
@@ -81,6 +85,15 @@ export function Queue(route) {
   ];
 }
 
+/**
+ * Asks the queue's leader, because a summary comes from this node's replica, which may be behind.
+ * @param {string} queueUrl
+ */
+async function countMessages(queueUrl) {
+  const attributeNames = ['', 'NotVisible', 'Delayed'].map((state) => `ApproximateNumberOfMessages${state}`);
+  return sum(Object.values((await call('Queue/GetQueueAttributes', { queueUrl, attributeNames })).attributes));
+}
+
 /** @param {Api.ResourceSummary} queue */
 function sizeFigures(queue) {
   const limit = queueLimit(queue);
@@ -96,8 +109,8 @@ const send = (queueUrl) =>
     title: `Send to ${queueUrl}`,
     style: 'primary',
     fields: messageFields(queueUrl),
-    run: (values) =>
-      call('Queue/SendMessage', { queueUrl, messageBody: values.body, ...messageOptions(queueUrl, values) }),
+    run: (values, { change, id }) =>
+      change('Queue/SendMessage', { queueUrl, messageBody: values.body, ...messageOptions(queueUrl, values, id) }),
   });
 
 /** @param {import('../parts.js').TabProps} props */
@@ -127,46 +140,68 @@ function Overview({ name: queueUrl, resource }) {
       ),
       action(verb, {
         title: `${verb} ${queueUrl}`,
-        effect: () =>
-          `Consumers will ${paused ? '' : 'not '}get the ${some(resource.backlog, 'waiting message')}. Sends go on.`,
-        run: () => call('Queue/SetDelivery', { queueUrl, paused: !paused }),
+        effect: () => `Consumers will get ${paused ? 'messages again' : 'no messages'}. Sends go on.`,
+        run: (_, { change }) => change('Queue/SetDelivery', { queueUrl, paused: !paused }),
       }),
     ),
   ];
 }
 
 /** @param {import('../parts.js').TabProps} props */
-function Settings({ name: queueUrl, resource }) {
-  const found = useLoad(() => call('Queue/GetQueueAttributes', { queueUrl, attributeNames: ['All'] }), []);
-  /** @type {(name: string, value: string) => Promise<unknown>} */
-  const set = (name, value) => call('Queue/SetQueueAttributes', { queueUrl, attributes: { [name]: value } });
+function Settings({ name: queueUrl }) {
+  const read = async () => (await call('Queue/GetQueueAttributes', { queueUrl, attributeNames: ['All'] })).attributes;
+  /** @type {import('./settings.js').Setter} */
+  const set = (name, value, change) => change('Queue/SetQueueAttributes', { queueUrl, attributes: { [name]: value } });
   const meanings = queueUrl.endsWith('.fifo')
     ? { ...SETTINGS, ContentBasedDeduplication: 'true if equal bodies are duplicates' }
     : SETTINGS;
+  const effects = { MessageRetentionPeriod: (/** @type {string} */ seconds) => expiring(queueUrl, seconds) };
   return card(
     'Settings',
-    loaded(found, ({ attributes }) =>
-      settingsTable(attributes, meanings, set, {
-        MessageRetentionPeriod: (seconds) =>
-          1000 * Number(seconds) > Number(resource.ageMillis)
-            ? 'No message is that old now.'
-            : `Up to ${some(sum([resource.backlog, resource.inFlight, resource.delayed]), 'message')} will be dropped: the oldest is ${duration(resource.ageMillis)} old.`,
-      }),
-    ),
+    loaded(useLoad(read, []), (attributes) => settingsTable(attributes, { meanings, read, set, effects })),
     action('Set dead-letter queue', {
       title: `Set the dead-letter queue of ${queueUrl}`,
-      fields: {
-        target: { label: 'Queue', required: true },
-        receives: { label: 'After this many receives', type: 'number', value: '5' },
+      fields: async () => {
+        const { deadLetterTargetArn = '', maxReceiveCount = 5 } = JSON.parse((await read()).RedrivePolicy || '{}');
+        return {
+          target: { label: 'Queue', value: nameOf(deadLetterTargetArn), required: true },
+          receives: {
+            label: 'After this many receives',
+            type: 'number',
+            value: String(maxReceiveCount),
+            required: true,
+          },
+        };
       },
-      run: async ({ target, receives }) =>
+      read: ({ target }) => summary('queue', target),
+      run: ({ receives }, { change, seen }) =>
         set(
           'RedrivePolicy',
-          JSON.stringify({
-            deadLetterTargetArn: (await summary('queue', target)).arn,
-            maxReceiveCount: Number(receives),
-          }),
+          JSON.stringify({ deadLetterTargetArn: seen.arn, maxReceiveCount: Number(receives) }),
+          change,
         ),
     }),
   );
+}
+
+/**
+ * Tells how many messages a retention would drop.
+ * @param {string} queueUrl
+ * @param {string} seconds
+ */
+async function expiring(queueUrl, seconds) {
+  if (!/^\d+$/.test(seconds)) throw new Error('Write the retention as a number of seconds.');
+  const millis = 1000 * Number(seconds);
+  const old = await call('Queue/BrowseMessages', {
+    queueUrl,
+    filter: { minAgeMillis: String(Math.max(0, millis - SOON_MILLIS)) },
+    maxResults: COUNTED_MAX,
+    bodyBytesMax: 0,
+  }).catch((error) => (error.status === 403 ? undefined : Promise.reject(error)));
+  if (!old || old.more)
+    return `Up to ${some(await countMessages(queueUrl), 'message')} will be dropped: all that are older than ${count(seconds)} seconds.`;
+  const over = old.messages.filter(({ sentMillis }) => Number(old.atMillis) - Number(sentMillis) >= millis).length;
+  return old.messages.length
+    ? `${some(over, 'message')} will be dropped at once, and ${count(old.messages.length - over)} more within a minute unless consumed.`
+    : 'No message is that old, or will be within a minute.';
 }

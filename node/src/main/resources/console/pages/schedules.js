@@ -30,7 +30,7 @@ export function Schedules({ name: queueUrl, query: { page } }) {
                 title: `Delete ${scheduleId}`,
                 style: 'bad',
                 effect: () => (recurrence ? 'It will send no further message.' : '1 message will not be sent.'),
-                run: () => call('Queue/CancelSchedule', { queueUrl, scheduleId }),
+                run: (_, { change }) => change('Queue/CancelSchedule', { queueUrl, scheduleId }),
               }),
             ),
         },
@@ -46,8 +46,8 @@ export function Schedules({ name: queueUrl, query: { page } }) {
         cron: { label: `Or by cron, in ${timeZone}`, example: '0 9 * * *' },
         ...messageFields(queueUrl),
       },
-      run: ({ scheduleId, at, cron, ...values }) =>
-        call('Queue/ScheduleMessage', {
+      run: ({ scheduleId, at, cron, ...values }, { change }) =>
+        change('Queue/ScheduleMessage', {
           queueUrl,
           scheduleId,
           messageBody: values.body,

@@ -52,8 +52,8 @@ export function Shards({ name: streamName, resource }) {
                 style: one.hot ? 'primary' : undefined,
                 effect: () =>
                   `Two new shards will share its ${count(one.recordsPerSecond)} records a second as evenly as its keys allow. Each key keeps its order.`,
-                run: () =>
-                  call('Stream/SplitShard', {
+                run: (_, { change }) =>
+                  change('Stream/SplitShard', {
                     streamName,
                     shardToSplit: one.shardId,
                     newStartingHashKey: one.splitHashKey,

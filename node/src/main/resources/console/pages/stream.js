@@ -4,7 +4,6 @@ import { bytes, count, duration, some, toBase64 } from '../format.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
 import { card, figures, heading, loaded, tabs } from '../parts.js';
-import { go } from '../route.js';
 import { Consumers } from './consumers.js';
 import { Records } from './records.js';
 import { settingsTable } from './settings.js';
@@ -28,17 +27,20 @@ export function Stream(route) {
         title: `Put a record into ${streamName}`,
         style: 'primary',
         fields: { partitionKey: { label: 'Partition key', required: true }, data: { label: 'Data', lines: 6 } },
-        run: ({ partitionKey, data }) => call('Stream/PutRecord', { streamName, partitionKey, data: toBase64(data) }),
+        run: ({ partitionKey, data }, { change }) =>
+          change('Stream/PutRecord', { streamName, partitionKey, data: toBase64(data) }),
       }),
       action('Delete', {
         title: `Delete ${streamName}`,
         style: 'bad',
-        effect: () =>
-          summary('stream', streamName).then(
-            (now) =>
-              `${some(now.records, 'record')} will be deleted, with all consumers, pipes and delivery streams. This cannot be undone.`,
+        read: () => summary('stream', streamName),
+        effect: ({ records }) =>
+          `${some(records, 'record')} will be deleted, with all consumers, pipes and delivery streams. This cannot be undone.`,
+        run: (_, { change, seen }) =>
+          change('Stream/DeleteStream', { streamName, enforceConsumerDeletion: true }).then(
+            () => `done. It held ${some(seen.records, 'record')} just before.`,
           ),
-        run: () => call('Stream/DeleteStream', { streamName, enforceConsumerDeletion: true }).then(() => go('streams')),
+        leadsTo: () => ['streams'],
       }),
     ),
     loaded(found, (resource) => [
@@ -56,47 +58,54 @@ export function Stream(route) {
 }
 
 /** @param {import('../parts.js').TabProps} props */
-function Settings({ name: streamName, resource }) {
-  const found = useLoad(
-    async () => (await call('Stream/DescribeStreamSummary', { streamName })).streamDescriptionSummary,
-    [],
-  );
+function Settings({ name: streamName, resource: { arn: streamArn } }) {
+  const describe = async () => (await call('Stream/DescribeStreamSummary', { streamName })).streamDescriptionSummary;
+  const isShorter = async (/** @type {string} */ hours) =>
+    Number(hours) < ((await describe())?.retentionPeriodHours ?? 0);
+  async function read() {
+    const now = await describe();
+    const hours = now?.retentionPeriodHours ?? 0;
+    return {
+      Shards: String(now?.openShardCount),
+      Mode: now?.streamModeDetails?.streamMode,
+      Retention: hours > 8760 ? 'unlimited' : String(hours),
+      'Record size': String(now?.maxRecordSizeInKiB),
+    };
+  }
+  /** @type {Record<string, (value: string, change: import('./settings.js').Change) => Promise<unknown>>} */
+  const setters = {
+    Shards: (value, change) =>
+      change('Stream/UpdateShardCount', {
+        streamName,
+        targetShardCount: Number(value),
+        scalingType: 'UNIFORM_SCALING',
+      }),
+    Mode: (streamMode, change) => change('Stream/UpdateStreamMode', { streamArn, streamModeDetails: { streamMode } }),
+    Retention: async (value, change) =>
+      value === 'unlimited'
+        ? change('Stream/UpdateStreamOptions', { streamName, unlimitedRetention: true })
+        : change(`Stream/${(await isShorter(value)) ? 'Decrease' : 'Increase'}StreamRetentionPeriod`, {
+            streamName,
+            retentionPeriodHours: Number(value),
+          }),
+    'Record size': (value, change) =>
+      change('Stream/UpdateMaxRecordSize', { streamArn, maxRecordSizeInKiB: Number(value) }),
+  };
+  const effects = {
+    Retention: async (/** @type {string} */ value) =>
+      (await isShorter(value))
+        ? `Of ${some((await summary('stream', streamName)).records, 'record')}, those older than ${value} hours will be deleted, even if unread.`
+        : 'No record will be deleted.',
+  };
   return card(
     'Settings',
-    loaded(found, (now) => {
-      const hours = now?.retentionPeriodHours ?? 0;
-      /** @type {Record<string, (value: string) => Promise<unknown>>} */
-      const setters = {
-        Shards: (value) =>
-          call('Stream/UpdateShardCount', {
-            streamName,
-            targetShardCount: Number(value),
-            scalingType: 'UNIFORM_SCALING',
-          }),
-        Mode: (streamMode) =>
-          call('Stream/UpdateStreamMode', { streamArn: resource.arn, streamModeDetails: { streamMode } }),
-        Retention: (value) =>
-          value === 'unlimited'
-            ? call('Stream/UpdateStreamOptions', { streamName, unlimitedRetention: true })
-            : call(`Stream/${Number(value) < hours ? 'Decrease' : 'Increase'}StreamRetentionPeriod`, {
-                streamName,
-                retentionPeriodHours: Number(value),
-              }),
-        'Record size': (value) =>
-          call('Stream/UpdateMaxRecordSize', { streamArn: resource.arn, maxRecordSizeInKiB: Number(value) }),
-      };
-      const values = {
-        Shards: String(now?.openShardCount),
-        Mode: now?.streamModeDetails?.streamMode,
-        Retention: hours > 8760 ? 'unlimited' : String(hours),
-        'Record size': String(now?.maxRecordSizeInKiB),
-      };
-      return settingsTable(values, SETTINGS, (name, value) => setters[name](value), {
-        Retention: (value) =>
-          Number(value) < hours
-            ? `Of ${some(resource.records, 'record')}, those older than ${value} hours will be deleted.`
-            : 'No record will be deleted.',
-      });
-    }),
+    loaded(useLoad(read, []), (values) =>
+      settingsTable(values, {
+        meanings: SETTINGS,
+        read,
+        set: (name, value, change) => setters[name](value, change),
+        effects,
+      }),
+    ),
   );
 }

@@ -4,7 +4,7 @@ import { nameOf, parseAttributes, shortId, some, sum } from '../format.js';
 import { MESSAGE_FIELDS, action } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, card, columns, facts, hint, html, link, loaded, notice, table } from '../parts.js';
-import { go, here } from '../route.js';
+import { here } from '../route.js';
 import { Attempts } from './attempts.js';
 import { settingsTable } from './settings.js';
 
@@ -22,12 +22,19 @@ const SETTINGS = {
 export const endpointName = ({ Protocol, Endpoint }) =>
   ['sqs', 'kinesis'].includes(Protocol) ? nameOf(Endpoint) : Endpoint;
 
+/** @param {Attributes} attributes */
+const isReplayOnly = ({ ReplayPolicy }) => ReplayPolicy?.includes('EndingPoint');
+
+/** @param {string} subscriptionArn */
+const readAttributes = async (subscriptionArn) =>
+  (await call('Topic/GetSubscriptionAttributes', { subscriptionArn })).attributes;
+
 /**
  * @param {string} subscriptionArn
  * @param {Api.ResourceSummary} topic
  */
 export async function readSubscription(subscriptionArn, topic) {
-  const { attributes } = await call('Topic/GetSubscriptionAttributes', { subscriptionArn });
+  const attributes = await readAttributes(subscriptionArn);
   return { id: shortId(subscriptionArn), attributes, ...diagnose(attributes, topic) };
 }
 
@@ -51,7 +58,7 @@ function diagnose(attributes, topic) {
       state: 'failing',
       why: error ? `The last attempt failed: ${error}` : `The ${target?.kind} does not exist.`,
     };
-  if (attributes.ReplayPolicy?.includes('EndingPoint'))
+  if (isReplayOnly(attributes))
     return {
       tone: 'warn',
       state: 'replay only',
@@ -74,12 +81,14 @@ export const tryMessage = (subscriptions) =>
   action('Try a message', {
     title: 'Who would get this message?',
     showsResult: true,
+    changesNothing: true,
     fields:
       subscriptions.length === 1
         ? { ...MESSAGE_FIELDS, filter: { label: 'Filter (not saved)', lines: 3, value: subscriptions[0].FilterPolicy } }
         : MESSAGE_FIELDS,
-    run: async (values) =>
-      table(await Promise.all(subscriptions.map(async (one) => [endpointName(one), await verdict(one, values)])), {
+    read: () => Promise.all(subscriptions.map((one) => readAttributes(one.SubscriptionArn))),
+    run: async (values, { seen }) =>
+      table(await Promise.all(seen.map(async (one) => [endpointName(one), await verdict(one, values)])), {
         Endpoint: ([name]) => name,
         Result: ([, result]) => result,
       }),
@@ -101,13 +110,18 @@ async function verdict(subscription, values) {
         messageAttributes: parseAttributes(values.attributes),
       })
     ).matches;
-  if (!filterPolicy || (await passes(scope))) return badge('good', filterPolicy ? 'passes the filter' : 'no filter');
-  return [
-    badge('bad', 'filtered out'),
-    scope !== 'MessageBody' &&
-      (await passes('MessageBody')) &&
-      hint('The body would match. Set FilterPolicyScope to MessageBody.'),
-  ];
+  if (filterPolicy && !(await passes(scope))) {
+    const [other, part] = scope === 'MessageBody' ? ['MessageAttributes', 'attributes'] : ['MessageBody', 'body'];
+    // A nested filter is refused for attributes.
+    const otherPasses = await passes(other).catch(() => false);
+    return [
+      badge('bad', 'filtered out'),
+      otherPasses && hint(`The ${part} would match. Set FilterPolicyScope to ${other}.`),
+    ];
+  }
+  if (subscription.PendingConfirmation === 'true') return badge('bad', 'gets nothing: unconfirmed');
+  if (isReplayOnly(subscription)) return badge('bad', 'gets nothing: replay only');
+  return badge('good', filterPolicy ? 'passes the filter' : 'no filter');
 }
 
 /** @param {import('../parts.js').TabProps} props */
@@ -122,6 +136,14 @@ export function Subscription({ name: topicArn, query: { open, page }, resource }
     link(here({ open: '' }), '← All subscriptions'),
     loaded(found, ({ attributes, tone, why }) => {
       const subscriptionArn = attributes.SubscriptionArn;
+      const read = () => readAttributes(subscriptionArn);
+      /** @type {import('./settings.js').Setter} */
+      const set = (attributeName, value, change) =>
+        change('Topic/SetSubscriptionAttributes', {
+          subscriptionArn,
+          attributeName,
+          attributeValue: value || undefined,
+        });
       return [
         card(
           endpointName(attributes),
@@ -134,19 +156,8 @@ export function Subscription({ name: topicArn, query: { open, page }, resource }
             }),
           ],
           tryMessage([attributes]),
-          Number(attributes.DeliveriesFailed) > 0 &&
-            action('Redeliver', {
-              title: 'Redeliver what has failed',
-              effect: () => `${some(attributes.DeliveriesFailed, 'message')} will be sent again.`,
-              run: () => allPages((nextToken) => call('Topic/Redeliver', { subscriptionArn, nextToken })),
-            }),
-          action('Unsubscribe', {
-            title: `Unsubscribe ${endpointName(attributes)}`,
-            style: 'bad',
-            effect: () =>
-              `It will get no further message, and ${some(sum([attributes.DeliveriesWaiting ?? 0, attributes.DeliveriesFailed ?? 0]), 'undelivered message')} will be dropped.`,
-            run: () => call('Topic/Unsubscribe', { subscriptionArn }).then(() => go('topics', topicArn)),
-          }),
+          Number(attributes.DeliveriesFailed) > 0 && redeliver(subscriptionArn),
+          unsubscribe(topicArn, attributes),
         ),
         columns(
           card(
@@ -156,18 +167,37 @@ export function Subscription({ name: topicArn, query: { open, page }, resource }
               ifNone=${hint('None is recorded. For queues and streams only failures are.')}
             />`,
           ),
-          card(
-            'Settings',
-            settingsTable(attributes, SETTINGS, (attributeName, value) =>
-              call('Topic/SetSubscriptionAttributes', {
-                subscriptionArn,
-                attributeName,
-                attributeValue: value || undefined,
-              }),
-            ),
-          ),
+          card('Settings', settingsTable(attributes, { meanings: SETTINGS, read, set })),
         ),
       ];
     }),
   ];
 }
+
+/** @param {string} subscriptionArn */
+const redeliver = (subscriptionArn) =>
+  action('Redeliver', {
+    title: 'Redeliver what has failed',
+    read: () => readAttributes(subscriptionArn),
+    effect: ({ DeliveriesFailed }) => `${some(DeliveriesFailed, 'message')} will be sent again.`,
+    run: async (_, { change }) => {
+      const pages = await allPages((nextToken) => change('Topic/Redeliver', { subscriptionArn, nextToken }));
+      return `${some(sum(pages.map((page) => page.count)), 'message')} queued for another attempt.`;
+    },
+  });
+
+/**
+ * @param {string} topic
+ * @param {Attributes} attributes
+ */
+const unsubscribe = (topic, attributes) =>
+  action('Unsubscribe', {
+    title: `Unsubscribe ${endpointName(attributes)}`,
+    style: 'bad',
+    read: () => readAttributes(attributes.SubscriptionArn),
+    // Nothing counts what waits for a queue or a stream.
+    effect: ({ DeliveriesWaiting, DeliveriesFailed }) =>
+      `It will get no further message, and ${DeliveriesWaiting ? some(sum([DeliveriesWaiting, DeliveriesFailed]), 'undelivered message') : 'any that still wait for it'} will be dropped.`,
+    run: (_, { change }) => change('Topic/Unsubscribe', { subscriptionArn: attributes.SubscriptionArn }),
+    leadsTo: () => ['topics', topic],
+  });

@@ -5,7 +5,7 @@ import { bytes, count, some } from '../format.js';
 import { action, messageFields, messageOptions } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, card, empty, figures, heading, link, loaded, pager, table, tabs } from '../parts.js';
-import { go, here } from '../route.js';
+import { here } from '../route.js';
 import { settingsTable } from './settings.js';
 import { Subscription, endpointName, readSubscription, tryMessage } from './subscription.js';
 
@@ -38,17 +38,17 @@ export function Topic(route) {
         title: `Publish to ${topicArn}`,
         style: 'primary',
         fields: messageFields(topicArn),
-        run: (values) => call('Topic/Publish', { topicArn, message: values.body, ...messageOptions(topicArn, values) }),
+        run: (values, { change, id }) =>
+          change('Topic/Publish', { topicArn, message: values.body, ...messageOptions(topicArn, values, id) }),
       }),
       action('Delete', {
         title: `Delete ${topicArn}`,
         style: 'bad',
-        effect: () =>
-          summary('topic', topicArn).then(
-            (now) =>
-              `${some(now.subscriptions, 'subscription')}, ${some(now.backlog, 'undelivered message')} and any archive will be deleted.`,
-          ),
-        run: () => call('Topic/DeleteTopic', { topicArn }).then(() => go('topics')),
+        read: () => summary('topic', topicArn),
+        effect: ({ subscriptions, backlog }) =>
+          `${some(subscriptions, 'subscription')} and ${some(backlog, 'undelivered message')} will be deleted.`,
+        run: (_, { change }) => change('Topic/DeleteTopic', { topicArn }),
+        leadsTo: () => ['topics'],
       }),
     ),
     loaded(found, (resource) => [
@@ -114,28 +114,28 @@ const subscribe = (topicArn) =>
         options: { MessageAttributes: 'attributes', MessageBody: 'the JSON body' },
       },
     },
-    run: ({ protocol, endpoint, ...attributes }) =>
-      call('Topic/Subscribe', { topicArn, protocol, endpoint, attributes }),
+    run: ({ protocol, endpoint, ...attributes }, { change }) =>
+      change('Topic/Subscribe', { topicArn, protocol, endpoint, attributes }),
   });
 
 /** @param {import('../parts.js').TabProps} props */
 function Settings({ name: topicArn }) {
-  const found = useLoad(() => call('Topic/GetTopicAttributes', { topicArn }), []);
+  const read = async () => (await call('Topic/GetTopicAttributes', { topicArn })).attributes;
+  /** @type {import('./settings.js').Setter} */
+  const set = (attributeName, attributeValue, change) =>
+    change('Topic/SetTopicAttributes', { topicArn, attributeName, attributeValue });
+  const effects = {
+    ArchivePolicy: async (/** @type {string} */ policy) => {
+      const begin = (await read()).BeginningArchiveTime;
+      if (!policy.includes('MessageRetentionPeriod'))
+        return 'The topic will have no archive. What it has archived is lost.';
+      return begin
+        ? `The archive begins at ${begin}. What is older than the new period will be deleted.`
+        : 'The archive will begin now.';
+    },
+  };
   return card(
     'Settings',
-    loaded(found, ({ attributes }) =>
-      settingsTable(
-        attributes,
-        SETTINGS,
-        (attributeName, attributeValue) =>
-          call('Topic/SetTopicAttributes', { topicArn, attributeName, attributeValue }),
-        {
-          ArchivePolicy: () =>
-            attributes.BeginningArchiveTime
-              ? `The archive begins at ${attributes.BeginningArchiveTime}. What is older than the new period will be deleted.`
-              : 'The archive will begin now.',
-        },
-      ),
-    ),
+    loaded(useLoad(read, []), (attributes) => settingsTable(attributes, { meanings: SETTINGS, read, set, effects })),
   );
 }
