@@ -45,7 +45,7 @@ async function findAndRedriveAPoisonMessage() {
   await sees('completed');
   await act('Redrive', { within: row('payment timed out'), values: {}, effect: '7 messages will go back' });
   await sees('holds no dead letters');
-  await act('Undo', { within: row(/7\s*Undo/), effect: 'Up to 7 messages' });
+  await act('Undo', { within: row(/7\s*Undo/), effect: 'Up to 7 messages', result: 'of 7 messages returned' });
   await row(/7\s*Redrive/).waitFor();
 }
 
@@ -103,7 +103,7 @@ async function createChangeAndDeleteEachKind() {
     messageDeduplicationId: 'd',
   });
   await follow('Message groups');
-  await act('Park', { within: row('<i>customer</i>'), effect: '1 message will wait' });
+  await act('Park', { within: row('<i>customer</i>'), effect: 'Its messages will wait' });
   await check('message-groups');
   await follow('<i>customer</i>');
   await follow(MARKUP);

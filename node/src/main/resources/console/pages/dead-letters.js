@@ -1,5 +1,5 @@
 // The dead letters in a queue by their reason, and the redrives that send them back.
-import { call } from '../api.js';
+import { call, summary } from '../api.js';
 import { count, nameOf, some, sum } from '../format.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
@@ -7,10 +7,14 @@ import { badge, buttons, card, hint, link, loaded, notice, resourceLink, table, 
 import { href } from '../route.js';
 
 const SCANS_MAX = 20;
+const REDRIVE_WAIT_MILLIS = 4000;
+/** Longer, because an undo's result is not listed on this page. */
+const UNDO_WAIT_MILLIS = 20_000;
+const POLL_MILLIS = 250;
 
 /** @param {import('../parts.js').TabProps} props */
 export function DeadLetters({ name: queueUrl, resource }) {
-  const moves = useLoad(() => call('Queue/ListMessageMoveTasks', { sourceArn: resource.arn, maxResults: 10 }), []);
+  const moves = useLoad(() => listMoves(resource.arn), []);
   const found = useLoad(() => tally(queueUrl), [], Number(resource.backlog) < 10_000);
   const own = resource.links.find((link) => link.type === 'dead letters');
   return [
@@ -27,7 +31,7 @@ export function DeadLetters({ name: queueUrl, resource }) {
             From: (group) => resourceLink('queue', group.sourceQueue),
             Latest: (group) => time(group.lastTimestamp),
             '#Messages': (group) => count(group.count),
-            Actions: (group) => buttons(redrive(queueUrl, group, more)),
+            Actions: (group) => buttons(redrive(resource, group)),
           },
           hint('This queue holds no dead letters.'),
         ),
@@ -35,7 +39,7 @@ export function DeadLetters({ name: queueUrl, resource }) {
     ),
     card(
       'Redrives',
-      loaded(moves, ({ results }) =>
+      loaded(moves, (results) =>
         table(
           results,
           {
@@ -50,23 +54,7 @@ export function DeadLetters({ name: queueUrl, resource }) {
             ],
             To: (move) => move.targetQueues.join(', ') || nameOf(move.destinationArn),
             '#Moved': (move) => count(move.approximateNumberOfMessagesMoved),
-            Actions: (move) =>
-              buttons(
-                move.status === 'RUNNING'
-                  ? action('Stop', {
-                      title: 'Stop the redrive',
-                      effect: () =>
-                        `${some(move.approximateNumberOfMessagesMoved, 'message')} have moved and stay where they are.`,
-                      run: () => call('Queue/CancelMessageMoveTask', { taskHandle: move.taskHandle }),
-                    })
-                  : move.redriveHandle &&
-                      action('Undo', {
-                        title: 'Undo the redrive',
-                        effect: () =>
-                          `Up to ${some(move.approximateNumberOfMessagesMoved, 'message')} will return here: those that nobody has received yet.`,
-                        run: () => call('Queue/UndoRedrive', { redriveHandle: move.redriveHandle }),
-                      }),
-              ),
+            Actions: (move) => buttons(move.status === 'RUNNING' ? stop(move) : move.redriveHandle && undo(move)),
           },
           hint('None so far.'),
         ),
@@ -75,33 +63,105 @@ export function DeadLetters({ name: queueUrl, resource }) {
   ];
 }
 
+/** @param {string} sourceArn */
+const listMoves = async (sourceArn) =>
+  (await call('Queue/ListMessageMoveTasks', { sourceArn, maxResults: 10 })).results;
+
 /**
- * @param {string} queueUrl
+ * @param {Api.ResourceSummary} queue
  * @param {Api.DeadLetterGroup} group
- * @param {boolean} more
  */
-const redrive = (queueUrl, group, more) =>
-  action('Redrive', {
-    title: `Redrive “${group.reason}”`,
+function redrive(queue, { reason, sourceQueue }) {
+  const selection = { reasons: [reason], sourceQueues: [sourceQueue] };
+  return action('Redrive', {
+    title: `Redrive “${reason}”`,
     fields: { rate: { label: 'Messages per second', type: 'number', example: 'no limit' } },
-    effect: () => `${more ? 'At least ' : ''}${some(group.count, 'message')} will go back to ${group.sourceQueue}.`,
-    run: ({ rate }) =>
-      call('Queue/RedriveDeadLetters', {
-        queueUrl,
-        selection: { reasons: [group.reason], sourceQueues: [group.sourceQueue] },
+    read: () => tally(queue.name, selection),
+    effect: ({ groups, more }) =>
+      `${more ? 'At least ' : ''}${some(groups[0]?.count ?? 0, 'message')} will go back to ${sourceQueue}.`,
+    run: ({ rate }, { change }) =>
+      change('Queue/RedriveDeadLetters', {
+        queueUrl: queue.name,
+        selection,
         maxNumberOfMessagesPerSecond: rate ? Number(rate) : undefined,
-      }),
+      }).then(({ redriveHandle }) => redriveResult(queue.name, redriveHandle)),
   });
+}
+
+/**
+ * @param {string} queue
+ * @param {string} handle
+ */
+export async function redriveResult(queue, handle) {
+  const outcome = await follow([queue], [handle], REDRIVE_WAIT_MILLIS);
+  return outcome ? `${some(outcome.moved, 'message')} moved. ${outcome.note}` : 'started. See the list of redrives.';
+}
+
+/** @param {Api.ListMessageMoveTasksResultEntry} move */
+const stop = ({ taskHandle }) =>
+  action('Stop', {
+    title: 'Stop the redrive',
+    effect: () => 'The messages that have moved stay where they are.',
+    run: (_, { change }) =>
+      change('Queue/CancelMessageMoveTask', { taskHandle }).then(
+        (stopped) => `stopped after about ${some(stopped.approximateNumberOfMessagesMoved, 'message')}.`,
+      ),
+  });
+
+/** @param {Api.ListMessageMoveTasksResultEntry} move */
+const undo = ({ redriveHandle, targetQueues, approximateNumberOfMessagesMoved: redriven }) =>
+  action('Undo', {
+    title: 'Undo the redrive',
+    showsResult: true,
+    effect: () => `Up to ${some(redriven, 'message')} will return here: those that nobody has received yet.`,
+    run: async (_, { change }) => {
+      const { taskHandles } = await change('Queue/UndoRedrive', { redriveHandle });
+      const outcome = await follow(targetQueues, taskHandles, UNDO_WAIT_MILLIS);
+      if (!outcome) return notice('warn', `It has started. Its progress is listed at ${targetQueues.join(', ')}.`);
+      const rest = Number(redriven) - outcome.moved;
+      return notice(
+        rest ? 'warn' : 'good',
+        `${count(outcome.moved)} of ${some(redriven, 'message')} returned. `,
+        outcome.note || (rest > 0 && `The other ${count(rest)} had been received, or had left.`),
+      );
+    },
+  });
+
+/**
+ * Waits for the end of redrives. Gives nothing if they cannot be read: they have started, so the action must not fail.
+ * @param {string[]} queues those that they take messages from
+ * @param {string[]} handles
+ * @param {number} waitMillis
+ */
+async function follow(queues, handles, waitMillis) {
+  const deadline = Date.now() + waitMillis;
+  const movesOf = async (/** @type {string} */ name) => listMoves((await summary('queue', name)).arn);
+  for (;;) {
+    const listed = await Promise.all(queues.map((name) => movesOf(name).catch(() => [])));
+    const moves = listed.flat().filter((move) => handles.includes(move.redriveHandle));
+    if (moves.length < handles.length) return undefined;
+    const running = moves.some((move) => ['RUNNING', 'CANCELLING'].includes(move.status));
+    if (!running || Date.now() > deadline) {
+      const broken = moves.find((move) => move.status !== 'COMPLETED');
+      return {
+        moved: sum(moves.map((move) => move.approximateNumberOfMessagesMoved)),
+        note: running ? 'It is still running.' : broken ? `Then it ended: ${broken.failureReason || 'cancelled'}.` : '',
+      };
+    }
+    await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+  }
+}
 
 /**
  * Each call counts a part of the queue.
  * @param {string} queueUrl
+ * @param {Api.Given<Api.DeadLetterSelection>} [selection]
  */
-async function tally(queueUrl) {
-  let page = await call('Queue/ListDeadLetterGroups', { queueUrl });
+async function tally(queueUrl, selection) {
+  let page = await call('Queue/ListDeadLetterGroups', { queueUrl, selection });
   const parts = page.groups;
   for (let scans = 1; page.more && scans < SCANS_MAX; scans++) {
-    page = await call('Queue/ListDeadLetterGroups', { queueUrl, cursor: page.cursor });
+    page = await call('Queue/ListDeadLetterGroups', { queueUrl, selection, cursor: page.cursor });
     parts.push(...page.groups);
   }
   const groups = [

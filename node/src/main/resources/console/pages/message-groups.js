@@ -1,6 +1,6 @@
 // The message groups of a queue: which are stuck, and how to free them.
 import { call } from '../api.js';
-import { count, some } from '../format.js';
+import { count } from '../format.js';
 import { action, filters } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, buttons, card, empty, link, loaded, pager, table } from '../parts.js';
@@ -51,30 +51,31 @@ export function MessageGroups({ name: queueUrl, query: { state, page } }) {
  * @param {string} queueUrl
  * @param {Api.ListMessageGroupsResponse['groups'][0]} group
  */
-function actions(queueUrl, { messageGroupId, state, visible, headMessageId }) {
+function actions(queueUrl, { messageGroupId, state, headMessageId }) {
   const request = { queueUrl, messageGroupId };
-  const waiting = some(visible, 'message');
   return buttons(
     state === 'parked'
       ? action('Resume', {
           title: `Resume ${messageGroupId}`,
-          effect: () => `${waiting} will be delivered.`,
-          run: () => call('Queue/ResumeMessageGroup', request),
+          effect: () => 'Its messages will be delivered.',
+          run: (_, { change }) => change('Queue/ResumeMessageGroup', request),
         })
       : action('Park', {
           title: `Park ${messageGroupId}`,
-          effect: () => `${waiting} will wait until you resume it.`,
-          run: () => call('Queue/ParkMessageGroup', request),
+          effect: () => 'Its messages will wait until you resume it, or until they expire.',
+          run: (_, { change }) => change('Queue/ParkMessageGroup', request),
         }),
-    queueUrl.endsWith('.fifo') &&
+    headMessageId &&
       action('Skip first', {
         title: `Skip the first message of ${messageGroupId}`,
         style: 'bad',
         fields: {
           discard: { label: 'The message', options: { '': 'goes to the dead-letter queue', yes: 'is deleted' } },
         },
-        effect: () => `1 message will leave this queue. The first is now ${headMessageId}.`,
-        run: ({ discard }) => call('Queue/SkipMessageGroupHead', { ...request, discard: Boolean(discard) }),
+        effect: (_, { discard }) =>
+          `The message ${headMessageId} will ${discard ? 'be deleted for good' : 'become a dead letter'}.`,
+        run: ({ discard }, { change }) =>
+          change('Queue/SkipMessageGroupHead', { ...request, messageId: headMessageId, discard: Boolean(discard) }),
       }),
   );
 }

@@ -21,7 +21,8 @@ import {
   table,
   time,
 } from '../parts.js';
-import { go, here } from '../route.js';
+import { here } from '../route.js';
+import { redriveResult } from './dead-letters.js';
 
 const PAGE = 25;
 const SCANS_MAX = 10;
@@ -191,10 +192,11 @@ function details(queueUrl, one) {
           action('Redrive', {
             title: 'Redrive this message',
             effect: () => `1 message goes back to ${deadLetter.sourceQueue}.`,
-            run: () =>
-              call('Queue/RedriveDeadLetters', { queueUrl, selection: { messageIds: [one.messageId] } }).then(() =>
-                go('queues', queueUrl, 'dead-letters'),
+            run: (_, { change }) =>
+              change('Queue/RedriveDeadLetters', { queueUrl, selection: { messageIds: [one.messageId] } }).then(
+                ({ redriveHandle }) => redriveResult(queueUrl, redriveHandle),
               ),
+            leadsTo: () => ['queues', queueUrl, 'dead-letters'],
           }),
       ),
     ),
