@@ -17,6 +17,7 @@ import {
   sees,
   signIn,
 } from './browser.js';
+import { DIALOG_CHECKS } from './dialogs.js';
 import { createShop, hook, trade } from './shop.js';
 
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
@@ -272,6 +273,7 @@ await page.getByText(': done').waitFor({ state: 'hidden' });
 await lookAtTheOtherPages();
 trading = false;
 await traded;
+for (const one of DIALOG_CHECKS) await one();
 await aKeySeesOnlyWhatItMay();
 await press('Sign out');
 await signIn(key);
