@@ -93,6 +93,21 @@ async function splitAHotShardAndResetAGroup() {
   await check('consumers');
 }
 
+/** The deletion is refused until the user chooses to force it. */
+async function deleteByForce(effect, refusal, forcedEffect) {
+  const dialog = page.getByRole('dialog');
+  await press('Delete');
+  await press('Preview', dialog);
+  await sees(effect);
+  await press('Delete', dialog);
+  await sees(refusal);
+  await dialog.locator('select').selectOption('delete it anyway');
+  await press('Preview', dialog);
+  await sees(forcedEffect);
+  await press('Delete', dialog);
+  await dialog.waitFor({ state: 'hidden' });
+}
+
 async function createChangeAndDeleteEachKind() {
   await open('queues');
   await act('Create', { values: { name: 'payments.fifo' } });
@@ -133,7 +148,7 @@ async function createChangeAndDeleteEachKind() {
   await act('Pause', { effect: 'Records wait' });
   await row(/archive.*paused/).waitFor();
   await check('firehose');
-  await act('Delete', { effect: 'Its files stay' });
+  await deleteByForce('will first deliver', 'has not delivered 1 records yet', 'will be given up');
 
   await follow('Topics');
   await act('Create', { values: { name: 'brief' } });
@@ -150,7 +165,9 @@ async function createChangeAndDeleteEachKind() {
   await row(`Grüße${MARKUP}`).waitFor();
   await follow('Settings');
   await act('Change', { within: row('Retention'), values: { value: '48' }, effect: 'No record will be deleted' });
-  await act('Delete', { effect: '2 records will be deleted' });
+  const { streamDescriptionSummary } = await call('Stream/DescribeStreamSummary', { streamName: 'brief' });
+  await call('Stream/RegisterStreamConsumer', { streamArn: streamDescriptionSummary.streamArn, consumerName: 'app' });
+  await deleteByForce('2 records will be deleted', 'EnforceConsumerDeletion', 'will be given up');
 }
 
 async function findWhatFillsTheDisksAndLimitIt() {

@@ -16,6 +16,13 @@ export const MESSAGE_FIELDS = {
   attributes: { label: 'Attributes', lines: 2, example: 'kind=order\ntotal:Number=12' },
 };
 
+/**
+ * Asks whether to force a deletion. Its value is empty unless the user chooses so.
+ * @param {string} label what would stop the deletion
+ * @returns {Record<string, Field>}
+ */
+export const forceField = (label) => ({ force: { label, options: { '': 'delete nothing', yes: 'delete it anyway' } } });
+
 /** @param {Record<string, Field>} fields */
 export function inputs(fields) {
   return Object.entries(fields).map(([name, { label, value, example, lines, options, ...rest }]) => {

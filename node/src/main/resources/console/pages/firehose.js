@@ -1,6 +1,6 @@
 // The delivery streams of the account.
 import { call } from '../api.js';
-import { action } from '../forms.js';
+import { action, forceField } from '../forms.js';
 import { useLoad } from '../load.js';
 import { buttons, card, clipped, empty, heading, loaded, resourceLink, table } from '../parts.js';
 import { state } from './pipes.js';
@@ -64,8 +64,11 @@ function actions({ deliveryStreamName, paused }) {
     action('Delete', {
       title: `Delete the delivery stream ${deliveryStreamName}`,
       style: 'bad',
-      effect: () => 'Direct puts that it has not delivered will be deleted. Its files stay.',
-      run: (_, { change }) => change('Firehose/DeleteDeliveryStream', { deliveryStreamName }),
+      fields: forceField('If the records that wait cannot be delivered within 15 seconds'),
+      effect: (_, { force }) =>
+        `${force ? 'Records that it cannot deliver now will be given up.' : 'It will first deliver the records that wait.'} Its files stay.`,
+      run: ({ force }, { change }) =>
+        change('Firehose/DeleteDeliveryStream', { deliveryStreamName, allowForceDelete: Boolean(force) }),
     }),
   );
 }

@@ -1,7 +1,7 @@
 // One stream.
 import { call, summary } from '../api.js';
 import { bytes, count, duration, some, toBase64 } from '../format.js';
-import { action } from '../forms.js';
+import { action, forceField } from '../forms.js';
 import { useLoad } from '../load.js';
 import { card, figures, heading, loaded, tabs } from '../parts.js';
 import { Consumers } from './consumers.js';
@@ -33,11 +33,12 @@ export function Stream(route) {
       action('Delete', {
         title: `Delete ${streamName}`,
         style: 'bad',
+        fields: forceField('If it has registered consumers, or records that a delivery stream cannot write'),
         read: () => summary('stream', streamName),
-        effect: ({ records }) =>
-          `${some(records, 'record')} will be deleted, with all consumers, pipes and delivery streams. This cannot be undone.`,
-        run: (_, { change, seen }) =>
-          change('Stream/DeleteStream', { streamName, enforceConsumerDeletion: true }).then(
+        effect: ({ records }, { force }) =>
+          `${some(records, 'record')} will be deleted, with all consumers, pipes and delivery streams. ${force ? 'What those cannot deliver now will be given up. ' : ''}This cannot be undone.`,
+        run: ({ force }, { change, seen }) =>
+          change('Stream/DeleteStream', { streamName, enforceConsumerDeletion: Boolean(force) }).then(
             () => `done. It held ${some(seen.records, 'record')} just before.`,
           ),
         leadsTo: () => ['streams'],
