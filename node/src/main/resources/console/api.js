@@ -29,7 +29,8 @@ export function setCredentials(credentials) {
   location.reload();
 }
 
-/** @typedef {{[M in keyof Api.Methods]: Api.Methods[M][0] extends {requestId: string} ? M : never}[keyof Api.Methods]} Changing */
+/** @typedef {keyof Api.Methods} Method */
+/** @typedef {{[M in Method]: Api.Methods[M][0] extends {requestId: string} ? M : never}[Method]} Changing */
 /**
  * @template {keyof Api.Methods} Allowed
  * @typedef {<M extends Allowed>(method: M, request: Api.Given<Api.Methods[M][0]>) => Promise<Api.Methods[M][1]>} Call

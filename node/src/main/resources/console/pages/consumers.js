@@ -90,6 +90,7 @@ function resetCounts({ shards }) {
   const most = sum(shards.map((one) => one.repeatedRecordsMax));
   const skipped = count(sum(shards.map((one) => one.skippedRecords)));
   return most > repeated
-    ? `${count(repeated)} to ${some(most, 'record')} will be read again, and ${skipped} skipped. Only a running member knows how far it has read beyond its checkpoint.`
+    ? `${count(repeated)} to ${some(most, 'record')} will be read again, and ${skipped} skipped. ` +
+        'Only a running member knows how far it has read beyond its checkpoint.'
     : `${some(repeated, 'record')} will be read again, and ${skipped} skipped.`;
 }

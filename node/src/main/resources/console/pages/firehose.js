@@ -66,7 +66,9 @@ function actions({ deliveryStreamName, paused }) {
       style: 'bad',
       fields: forceField('If the records that wait cannot be delivered within 15 seconds'),
       effect: (_, { force }) =>
-        `${force ? 'Records that it cannot deliver now will be given up.' : 'It will first deliver the records that wait.'} Its files stay.`,
+        force
+          ? 'Records that it cannot deliver now will be given up. Its files stay.'
+          : 'It will first deliver the records that wait. Its files stay.',
       run: ({ force }, { change }) =>
         change('Firehose/DeleteDeliveryStream', { deliveryStreamName, allowForceDelete: Boolean(force) }),
     }),

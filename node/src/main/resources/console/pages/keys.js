@@ -47,7 +47,10 @@ export function Keys({ query: { page } }) {
                       (await list()).keys.find((key) => key.keyId === keyId)?.lastUsedTimestamp ?? lastUsedTimestamp,
                     ),
                   effect: (usedMillis) =>
-                    `Programs with this key will be refused. ${usedMillis ? `It was last used at ${new Date(usedMillis).toLocaleString('sv')}.` : 'No use of it is recorded.'}`,
+                    'Programs with this key will be refused. ' +
+                    (usedMillis
+                      ? `It was last used at ${new Date(usedMillis).toLocaleString('sv')}.`
+                      : 'No use of it is recorded.'),
                   run: () => call('Admin/DeleteAccessKey', { keyId }),
                 }),
               ),

@@ -199,9 +199,13 @@ async function expiring(queueUrl, seconds) {
     bodyBytesMax: 0,
   }).catch((error) => (error.status === 403 ? undefined : Promise.reject(error)));
   if (!old || old.more)
-    return `Up to ${some(await countMessages(queueUrl), 'message')} will be dropped: all that are older than ${count(seconds)} seconds.`;
+    return (
+      `Up to ${some(await countMessages(queueUrl), 'message')} will be dropped: ` +
+      `all that are older than ${count(seconds)} seconds.`
+    );
   const over = old.messages.filter(({ sentMillis }) => Number(old.atMillis) - Number(sentMillis) >= millis).length;
   return old.messages.length
-    ? `${some(over, 'message')} will be dropped at once, and ${count(old.messages.length - over)} more within a minute unless consumed.`
+    ? `${some(over, 'message')} will be dropped at once, ` +
+        `and ${count(old.messages.length - over)} more within a minute unless consumed.`
     : 'No message is that old, or will be within a minute.';
 }

@@ -36,7 +36,9 @@ export function Stream(route) {
         fields: forceField('If it has registered consumers, or records that a delivery stream cannot write'),
         read: () => summary('stream', streamName),
         effect: ({ records }, { force }) =>
-          `${some(records, 'record')} will be deleted, with all consumers, pipes and delivery streams. ${force ? 'What those cannot deliver now will be given up. ' : ''}This cannot be undone.`,
+          `${some(records, 'record')} will be deleted, with all consumers, pipes and delivery streams. ` +
+          (force ? 'What those cannot deliver now will be given up. ' : '') +
+          'This cannot be undone.',
         run: ({ force }, { change, seen }) =>
           change('Stream/DeleteStream', { streamName, enforceConsumerDeletion: Boolean(force) }).then(
             () => `done. It held ${some(seen.records, 'record')} just before.`,
@@ -95,7 +97,8 @@ function Settings({ name: streamName, resource: { arn: streamArn } }) {
   const effects = {
     Retention: async (/** @type {string} */ value) =>
       (await isShorter(value))
-        ? `Of ${some((await summary('stream', streamName)).records, 'record')}, those older than ${value} hours will be deleted, even if unread.`
+        ? `Of ${some((await summary('stream', streamName)).records, 'record')}, ` +
+          `those older than ${value} hours will be deleted, even if unread.`
         : 'No record will be deleted.',
   };
   return card(

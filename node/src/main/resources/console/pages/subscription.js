@@ -197,7 +197,11 @@ const unsubscribe = (topic, attributes) =>
     read: () => readAttributes(attributes.SubscriptionArn),
     // Nothing counts what waits for a queue or a stream.
     effect: ({ DeliveriesWaiting, DeliveriesFailed }) =>
-      `It will get no further message, and ${DeliveriesWaiting ? some(sum([DeliveriesWaiting, DeliveriesFailed]), 'undelivered message') : 'any that still wait for it'} will be dropped.`,
+      'It will get no further message, and ' +
+      (DeliveriesWaiting
+        ? some(sum([DeliveriesWaiting, DeliveriesFailed]), 'undelivered message')
+        : 'any that still wait for it') +
+      ' will be dropped.',
     run: (_, { change }) => change('Topic/Unsubscribe', { subscriptionArn: attributes.SubscriptionArn }),
     leadsTo: () => ['topics', topic],
   });
