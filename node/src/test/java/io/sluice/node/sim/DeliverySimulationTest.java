@@ -9,6 +9,7 @@ import io.sluice.api.v1.BucketDestination;
 import io.sluice.api.v1.CreateDeliveryStreamRequest;
 import io.sluice.api.v1.CreateStreamQueueRequest;
 import io.sluice.api.v1.FirehoseServiceGrpc;
+import io.sluice.api.v1.FormatConversion;
 import io.sluice.api.v1.IncreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.PutDeliveryRecordRequest;
 import io.sluice.api.v1.SetDeliveryStreamPausedRequest;
@@ -105,6 +106,24 @@ final class DeliverySimulationTest {
         cluster.pass(10_000);
 
         assertThat(lines("data/2027/")).hasSize(20);
+    }
+
+    @Test
+    void theUnitSecondsWaitsForTheUpgrade() {
+        var request = CreateDeliveryStreamRequest.newBuilder().setDeliveryStreamName("direct");
+        var conversion = FormatConversion.newBuilder();
+        conversion.getSchemaConfigurationBuilder().setColumns("v timestamp");
+        conversion
+                .getInputFormatConfigurationBuilder()
+                .getDeserializerBuilder()
+                .getHiveJsonSerDeBuilder()
+                .addTimestampFormats("seconds");
+        cluster.router.format = Format.FIFTEENTH;
+
+        assertThatThrownBy(() -> create(request, bucket -> bucket.setDataFormatConversionConfiguration(conversion)))
+                .hasMessageContaining("needs format 16");
+        cluster.router.format = Format.NEWEST;
+        create(request, bucket -> bucket.setDataFormatConversionConfiguration(conversion));
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.shard.StreamErrors;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.OwnedPipe;
@@ -26,27 +25,34 @@ public record Destinations(FirehoseDestinations deliveryStreams, Buckets buckets
     public void checkDeliveryStream(ResourceName name, DeliveryStreamDescription settings, int format) {
         // Keys must have room for any later version.
         deliveryStreams
-                .compile(name, settings, Integer.MAX_VALUE, RecordRules.EXACT)
+                .compile(name, settings, Integer.MAX_VALUE, RecordRules.STRICT)
                 .requireBuckets(buckets, name.account());
-        try {
-            if (RecordRules.of(format) == RecordRules.LOOSE) {
-                var unused = deliveryStreams.compile(name, settings, Integer.MAX_VALUE, RecordRules.LOOSE);
-            }
-        } catch (ApiFailure tooNew) {
+        RecordRules inForce = RecordRules.of(format);
+        if (inForce != RecordRules.STRICT && !compiles(name, settings, inForce)) {
+            RecordRules needed = compiles(name, settings, RecordRules.EXACT) ? RecordRules.EXACT : RecordRules.STRICT;
             throw StreamErrors.invalid(
                     "The partition query or a timestamp format is not yet understood by every node: it needs format "
-                            + Format.EXACT_VALUES + ". Finalize the upgrade.");
+                            + needed.format() + ". Finalize the upgrade.");
+        }
+    }
+
+    private boolean compiles(ResourceName name, DeliveryStreamDescription settings, RecordRules rules) {
+        try {
+            var unused = deliveryStreams.compile(name, settings, Integer.MAX_VALUE, rules);
+            return true;
+        } catch (ApiFailure tooNew) {
+            return false;
         }
     }
 
     @Override
     public void checkChannel(ChannelDescription settings) {
-        var unused = ChannelDestinations.compile(settings, RecordRules.EXACT);
+        var unused = ChannelDestinations.compile(settings, RecordRules.STRICT);
     }
 
     @Override
     public void requireBuckets(String account, ChannelDescription settings) {
-        ChannelDestinations.compile(settings, RecordRules.EXACT).requireBuckets(buckets, account);
+        ChannelDestinations.compile(settings, RecordRules.STRICT).requireBuckets(buckets, account);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class Deliveries {
             .setS3BackupMode("Disabled")
             .setBufferingHints(BufferingHints.newBuilder().setSizeInMBs(1).setIntervalInSeconds(5));
 
-    RecordRules rules = RecordRules.EXACT;
+    RecordRules rules = RecordRules.STRICT;
 
     /** @param errors the lines under the error prefix */
     record Written(Map<String, ByteString> objects, List<JsonNode> errors) {

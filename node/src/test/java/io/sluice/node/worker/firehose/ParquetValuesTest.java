@@ -188,6 +188,31 @@ final class ParquetValuesTest {
         date      |                               | '2027'                       | need a pattern
         date      |                               | 202701                       | need a pattern
         date      |                               | -3653                        | 1960-01-01
+        timestamp |                               | 20270131                     | need a pattern
+        timestamp |                               | 2.0270131e7                  | need a pattern
+        timestamp |                               | 270131                       | need a pattern
+        timestamp |                               | 2027013108                   | need a pattern
+        timestamp |                               | 1999123123                   | need a pattern
+        timestamp |                               | 202701310815                 | need a pattern
+        timestamp |                               | 202701310815.5               | need a pattern
+        timestamp |                               | 20270131081500               | need a pattern
+        timestamp |                               | 76204800000                  | need a pattern
+        timestamp |                               | -62135596800                 | need a pattern
+        timestamp |                               | 253402300799                 | need a pattern
+        date      |                               | 253402300799                 | need a pattern
+        timestamp | dd.MM.yyyy hh:mm              | '31.01.2027 12:15'           | no AM or PM
+        timestamp | dd.MM.yyyy KK:mm              | '31.01.2027 08:15'           | no AM or PM
+        timestamp | yyyy-dd-MM hh:mm              | '2027-03-04 08:15'           | no AM or PM
+        date      | dd.MM.yyyy hh:mm              | '31.01.2027 12:15'           | 2027-01-31
+        date      | seconds                       | 76204800                     | 1972-06-01
+        timestamp | yyyy-MM-dd hh:mm:ss           | '2027-01-31 12:15:00'        | 2027-01-31 12:15:00
+        timestamp | MM/dd/yyyy hh:mm a            | '01/31/2027 12:15 AM'        | 2027-01-31 00:15:00
+        timestamp |                               | 0                            | 1970-01-01 00:00:00
+        timestamp | yyyyMMdd                      | 20270131                     | 2027-01-31 00:00:00
+        timestamp | millis                        | 76204800000                  | 1972-06-01 00:00:00
+        timestamp | seconds                       | 20270131                     | 1970-08-23 14:35:31
+        timestamp | seconds                       | 253402300799                 | 9999-12-31 23:59:59
+        timestamp | seconds                       | 1801383300000                | too large
         string    |                               | '\\ud800'                    | does not fit
         """)
     void aValueIsRightOrAnErrorThatNamesTheCause(String type, @Nullable String pattern, String json, String meant)
@@ -227,6 +252,19 @@ final class ParquetValuesTest {
                 .isInstanceOf(AssertionError.class);
     }
 
+    @Test
+    void aPlanOfTheLastReleaseKeepsItsRules() throws Exception {
+        deliveries.rules = RecordRules.EXACT;
+        deliveries.deserializer().getHiveJsonSerDeBuilder().addTimestampFormats("dd.MM.yyyy hh:mm");
+
+        check(
+                "timestamp",
+                List.of(
+                        new Sample("20270131", "1970-08-23 14:35:31"),
+                        new Sample("'1999123123'", "2033-05-07 23:58:43"),
+                        new Sample("'31.01.2027 12:15'", "2027-01-31 00:15:00")));
+    }
+
     /** DuckDB casts what is meant to the column's type, and returns the rows that differ. */
     private void check(String type, List<Sample> samples) throws IOException, SQLException {
         Deliveries.Written written = deliveries
@@ -254,10 +292,10 @@ final class ParquetValuesTest {
         }
     }
 
-    /** From 1974 to 2032. Later seconds in quotes can look like a day and an hour. */
+    /** From 1974 to 2032. Later seconds can look like a day and an hour. */
     private static ZonedDateTime randomTime(Random random) {
         List<String> zones = List.of("UTC", "Europe/Berlin", "America/Los_Angeles", "Asia/Kathmandu");
-        return Instant.ofEpochSecond(random.nextLong(130_000_000, 1_980_000_000), 1_000L * random.nextInt(1_000_000))
+        return Instant.ofEpochSecond(random.nextLong(130_000_000, 1_970_000_000), 1_000L * random.nextInt(1_000_000))
                 .atZone(ZoneId.of(zones.get(random.nextInt(zones.size()))));
     }
 

@@ -75,6 +75,10 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Se
         String name = given.name();
         Map<String, Object> changes = wanted.values();
         new DestinationSettings(found.getDestinations(0)).values().forEach(changes::remove);
+        if (!given.member(DestinationSettings.TIME_FORMATS).isGiven()) {
+            // They may have been set by the API, and without them times would be read otherwise.
+            changes.remove(DestinationSettings.TIME_FORMATS);
+        }
         if (!changes.isEmpty()) {
             plan.add(
                     given,
@@ -97,6 +101,9 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Se
         }
         DestinationSettings changed = new DestinationSettings(before);
         changes.forEach((key, value) -> changed.set(key, value.toString()));
+        if (changes.containsKey(DestinationSettings.TIME_FORMATS)) {
+            changed.setTimeFormats(wanted.timeFormats());
+        }
         if (changes.containsKey("schema")) {
             changed.setSchema(
                     String.valueOf(changes.get("schema")),

@@ -8,6 +8,7 @@ import io.sluice.api.v1.DeliveryDestination;
 import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.api.v1.FormatConversion;
 import io.sluice.api.v1.HttpDestination;
+import io.sluice.api.v1.JsonDeserializer;
 import io.sluice.api.v1.ProcessingParameter;
 import io.sluice.api.v1.ProcessingStep;
 import io.sluice.api.v1.RecordProcessing;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
 
 /** A destination of Firehose as flat settings. What has no key here is left as it is. */
 public final class DestinationSettings {
+    public static final String TIME_FORMATS = "timeFormats";
+
     private static final String BUCKET_ARN = "arn:aws:s3:::";
     private static final String APPEND = "AppendDelimiterToRecord";
     private static final String SPLIT = "RecordDeAggregation";
@@ -121,6 +124,13 @@ public final class DestinationSettings {
                     "Write Parquet with these, such as 'id bigint, page string', or @FILE.",
                     all -> all.schemaName().isEmpty() ? all.schema().getColumns() : "",
                     (all, columns) -> all.setSchema("", columns)),
+            Setting.mutating(
+                    TIME_FORMATS,
+                    "--time-format",
+                    SettingType.texts("PATTERN"),
+                    "Of the times for Parquet, such as yyyyMMdd, seconds or millis; repeatable.",
+                    DestinationSettings::timeFormats,
+                    DestinationSettings::setTimeFormats),
             Setting.mutating(
                     "url",
                     "--url",
@@ -225,8 +235,35 @@ public final class DestinationSettings {
     public boolean hasOtherSettings() {
         FormatConversion conversion = bucket().getDataFormatConversionConfiguration();
         return parameter(SPLIT_TYPE).equals("DELIMITED")
-                || conversion.hasInputFormatConfiguration()
+                || deserializer().getOpenXJsonSerDe().getSerializedSize() > 0
                 || conversion.hasOutputFormatConfiguration();
+    }
+
+    public List<String> timeFormats() {
+        return List.copyOf(deserializer().getHiveJsonSerDe().getTimestampFormatsList());
+    }
+
+    /** An empty text is no pattern, so that an option can remove all. */
+    public void setTimeFormats(List<String> patterns) {
+        List<String> given = patterns.stream().filter(one -> !one.isEmpty()).toList();
+        if (!given.equals(timeFormats())) {
+            FormatConversion.Builder conversion = bucket().getDataFormatConversionConfigurationBuilder();
+            // A node enables a conversion that does not say.
+            boolean enabled = conversion.getEnabled();
+            conversion
+                    .setEnabled(enabled)
+                    .getInputFormatConfigurationBuilder()
+                    .getDeserializerBuilder()
+                    .getHiveJsonSerDeBuilder()
+                    .clearTimestampFormats()
+                    .addAllTimestampFormats(given);
+        }
+    }
+
+    private JsonDeserializer deserializer() {
+        return bucket().getDataFormatConversionConfiguration()
+                .getInputFormatConfiguration()
+                .getDeserializer();
     }
 
     private ConversionSchema schema() {

@@ -101,12 +101,7 @@ record DeliveryStreams(Resources resources) {
         Value openX = deserializer.member("OpenXJsonSerDe");
         return openX.member("CaseInsensitive").flagOr(true)
                 && !openX.member("ConvertDotsInJsonKeysToUnderscores").flagOr(false)
-                && openX.member("ColumnToJsonKeyMappings").members().isEmpty()
-                && deserializer
-                        .member("HiveJsonSerDe")
-                        .member("TimestampFormats")
-                        .elements()
-                        .isEmpty();
+                && openX.member("ColumnToJsonKeyMappings").members().isEmpty();
     }
 
     /** A resource file has other defaults than AWS, so all are named. */
@@ -149,6 +144,11 @@ record DeliveryStreams(Resources resources) {
         Value conversion = destination.member("DataFormatConversionConfiguration");
         if (isEnabled(conversion, true)) {
             addSchema(added, conversion.member("SchemaConfiguration"));
+            Value hive = conversion
+                    .member("InputFormatConfiguration")
+                    .member("Deserializer")
+                    .member("HiveJsonSerDe");
+            added.copy("timeFormats", hive.member("TimestampFormats"));
         }
     }
 

@@ -228,7 +228,7 @@ final class TemplateTest {
             OpenXJsonSerDe: {ColumnToJsonKeyMappings: {ts: time}}     | {}                  | false
             OpenXJsonSerDe: {ConvertDotsInJsonKeysToUnderscores: yes} | {}                  | false
             OpenXJsonSerDe: {CaseInsensitive: false}                  | {}                  | false
-            HiveJsonSerDe: {TimestampFormats: [millis]}               | {}                  | false
+            HiveJsonSerDe: {TimestampFormats: [millis]}               | {}                  | true
             """)
     void aDeliveryStreamWhoseFilesWouldDifferIsSkipped(String deserializer, String parquet, boolean taken) {
         Translation result = translate("""
@@ -246,6 +246,8 @@ final class TemplateTest {
 
         assertThat(file(result).path("firehose").has("shop-D")).isEqualTo(taken);
         assertThat(result.omissions()).hasSize(taken ? 0 : 1);
+        assertThat(file(result).at("/firehose/shop-D/timeFormats/0").asText())
+                .isEqualTo(deserializer.contains("millis") ? "millis" : "");
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
             .appendPattern("MMdd[['T']HH[mm[ss]]")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
             .appendPattern("[X]]"));
-    private static final Pattern NUMBER =
+    static final Pattern NUMBER =
             Pattern.compile("-?(\\d{1,14}(\\.\\d{1,20})?|\\d(\\.\\d{1,20})?[eE]\\+?(0?\\d|1[0-3]))");
 
     /** With or without seconds, which leaves no doubt. */
@@ -49,11 +49,10 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
     private static final Pattern MAYBE_CALENDAR = Pattern.compile("20\\d{8}|(19|20)\\d{10}");
 
     /** Seconds from 1973 to 2286, or milliseconds of the same years. Or those before 1970. */
-    private static final Pattern SINCE_1970 =
-            Pattern.compile("(\\d{9,10}|\\d{12,13}|-\\d{8,10}|-\\d{12,13})(\\.\\d+)?");
+    static final Pattern SINCE_1970 = Pattern.compile("(\\d{9,10}|\\d{12,13}|-\\d{8,10}|-\\d{12,13})(\\.\\d+)?");
 
     /** Days from 1696 to 2243. */
-    private static final Pattern DAYS = Pattern.compile("-?\\d{1,5}");
+    static final Pattern DAYS = Pattern.compile("-?\\d{1,5}");
 
     /** As seconds this is after the year 5000, and as milliseconds in 1973. */
     private static final double MILLIS_MIN = 1e11;
@@ -100,8 +99,16 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
     }
 
     /** Counted from 1970, such digits would be in that year or after 2570. */
-    private static Optional<OffsetDateTime> likelyDay(String text) {
-        return LIKELY_DAY.matcher(text).matches() ? TimePattern.read(text, COMPACT) : Optional.empty();
+    static Optional<OffsetDateTime> likelyDay(String text) {
+        return LIKELY_DAY.matcher(text).matches() ? compact(text) : Optional.empty();
+    }
+
+    static Optional<OffsetDateTime> separated(String text) {
+        return TimePattern.read(text, USUAL);
+    }
+
+    static Optional<OffsetDateTime> compact(String text) {
+        return TimePattern.read(text, COMPACT);
     }
 
     private Optional<OffsetDateTime> byPattern(String text) {
@@ -114,15 +121,14 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
             return likelyDay(text).orElseGet(() -> since1970(text));
         }
         if (CALENDAR.matcher(text).matches()) {
-            return TimePattern.read(text, COMPACT).orElseThrow(ExactTimes::unknown);
+            return compact(text).orElseThrow(ExactTimes::unknown);
         }
         if (!number) {
-            return TimePattern.read(text, USUAL).orElseThrow(ExactTimes::unknown);
+            return separated(text).orElseThrow(ExactTimes::unknown);
         }
         if (!SINCE_1970.matcher(new BigDecimal(text).toPlainString()).matches()
-                || (MAYBE_CALENDAR.matcher(text).matches()
-                        && TimePattern.read(text, COMPACT).isPresent())) {
-            throw new DateTimeException("its digits can mean different times, so they need a pattern");
+                || (MAYBE_CALENDAR.matcher(text).matches() && compact(text).isPresent())) {
+            throw doubtful();
         }
         return since1970(text);
     }
@@ -136,6 +142,10 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
         return Instant.EPOCH
                 .plus(number.movePointRight(inMillis ? 3 : 6).longValue(), ChronoUnit.MICROS)
                 .atOffset(ZoneOffset.UTC);
+    }
+
+    static DateTimeException doubtful() {
+        return new DateTimeException("its digits can mean different times, so they need a pattern");
     }
 
     private static DateTimeException unknown() {

@@ -148,7 +148,7 @@ final class JsonRows {
                 fields.add(column(
                         type,
                         found.getKey(),
-                        rules == RecordRules.EXACT && object.has(key) ? object.get(key) : found.getValue()));
+                        rules != RecordRules.LOOSE && object.has(key) ? object.get(key) : found.getValue()));
                 missingColumns -= columnsIn(type.getType(found.getKey()));
             }
             count((long) NULL_BITS * missingColumns);
@@ -234,7 +234,7 @@ final class JsonRows {
 
         /** Half of a surrogate pair would become a question mark. */
         private Binary string(String text) {
-            if (rules == RecordRules.EXACT) {
+            if (rules != RecordRules.LOOSE) {
                 var unused = Utf8.encodedLength(text);
             }
             return Binary.fromString(text);

@@ -57,7 +57,7 @@ public final class ParquetFormat implements ObjectFormat {
         long repeated = schema.getColumns().stream()
                 .filter(column -> column.getMaxRepetitionLevel() > 0)
                 .count();
-        this.commaBytes = rules == RecordRules.EXACT || repeated == 0 ? 0 : HiveSchema.DECIMAL_BYTES + repeated / 2;
+        this.commaBytes = rules != RecordRules.LOOSE || repeated == 0 ? 0 : HiveSchema.DECIMAL_BYTES + repeated / 2;
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class ParquetFormat implements ObjectFormat {
     }
 
     private JsonRows.Row convert(UserRecord record) {
-        boolean exact = rules == RecordRules.EXACT;
+        boolean exact = rules != RecordRules.LOOSE;
         try {
             return rows.convert(
                     RecordJson.object(record.data()),

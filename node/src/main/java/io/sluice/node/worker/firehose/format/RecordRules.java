@@ -11,8 +11,11 @@ public enum RecordRules {
     /** Those of formats 10 to 13, which misread some values. */
     LOOSE(0),
 
+    /** Those of formats 14 and 15, which guess at numbers in a column of times, and at {@code hh} without {@code a}. */
+    EXACT(Format.EXACT_VALUES),
+
     /** A value is what its producer has meant, or its record is an error. */
-    EXACT(Format.EXACT_VALUES);
+    STRICT(Format.STRICT_VALUES);
 
     private final int format;
 
@@ -22,6 +25,9 @@ public enum RecordRules {
 
     /** The newest that a format has. */
     public static RecordRules of(int format) {
+        if (format >= STRICT.format) {
+            return STRICT;
+        }
         return format >= EXACT.format ? EXACT : LOOSE;
     }
 
@@ -30,8 +36,17 @@ public enum RecordRules {
         return format;
     }
 
-    /** Throws an error that names a pattern which is none. */
+    /** For the columns of Parquet. Throws an error that names a pattern which is none. */
     public JsonTimes times(List<String> patterns) {
-        return this == EXACT ? ExactTimes.of(patterns) : LooseTimes.of(patterns);
+        return switch (this) {
+            case LOOSE -> LooseTimes.of(patterns);
+            case EXACT -> ExactTimes.of(patterns);
+            case STRICT -> StrictTimes.of(patterns);
+        };
+    }
+
+    /** A query names no unit, so its numbers count from 1970, as in jq. */
+    public JsonTimes timesOfQueries() {
+        return (this == LOOSE ? LOOSE : EXACT).times(List.of());
     }
 }

@@ -53,11 +53,14 @@ public final class TimePattern {
     /** Present if it has the name of a zone. */
     private final Optional<TimePattern> withOffset;
 
+    private final boolean tellsTheHour;
+
     /** Throws {@link IllegalArgumentException} if neither library knows the pattern. */
     public TimePattern(String pattern) {
         this.java = javaFormat(pattern);
         PatternLetters letters = new PatternLetters(pattern);
         this.joda = jodaFormat(pattern, java.isEmpty()).filter(any -> letters.areConsistent());
+        this.tellsTheHour = !letters.hasAny("hK") || letters.hasAny("aBHk");
         this.withOffset =
                 letters.hasAny("z") ? Optional.of(new TimePattern(letters.withOffsetForName())) : Optional.empty();
     }
@@ -86,6 +89,11 @@ public final class TimePattern {
             }
             return Optional.empty();
         }
+    }
+
+    /** False if it has twelve hours, and nothing that tells the morning from the afternoon. */
+    boolean tellsTheHour() {
+        return tellsTheHour;
     }
 
     /** Empty if the text does not fit. */

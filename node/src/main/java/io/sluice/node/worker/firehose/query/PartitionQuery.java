@@ -8,7 +8,6 @@ import io.sluice.node.worker.firehose.format.BadRecord;
 import io.sluice.node.worker.firehose.format.RecordJson;
 import io.sluice.node.worker.firehose.format.RecordRules;
 import java.time.DateTimeException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,9 +36,9 @@ public final class PartitionQuery {
     /** Throws an error that says what is wrong. */
     public static PartitionQuery parse(String query, RecordRules rules) {
         String text = query.strip();
-        var filters = new QueryParser(text, new QueryFunctions(rules.times(List.of()))).object();
+        var filters = new QueryParser(text, new QueryFunctions(rules.timesOfQueries())).object();
         StreamErrors.require(
-                rules == RecordRules.EXACT
+                rules != RecordRules.LOOSE
                         || LOOSE_MEMBER
                                 .matcher(text.substring(1, text.length() - 1))
                                 .replaceAll("")
