@@ -38,7 +38,7 @@ public record PipeCreation(
             StartingPosition.newBuilder().setType("LATEST").build();
 
     public CompletableFuture<Reply> on(LocatedResource stream, StartingPosition start) {
-        return services.beginning(call, stream, start)
+        return services.beginningOfPipe(call, stream, start)
                 .thenCompose(positions -> create(
                         Pipe.of(resource, name, stream.id(), stream.name().name()), positions, 0));
     }

@@ -164,8 +164,12 @@ final class DefinitionRules {
             }
             int next = revision.layout() + 1;
             ShardPlan plan = new ShardPlan(context.tx(), stream, next);
-            plan.forgetClosedBefore(context.downtimes()
-                    .before(context.nowMillis(), definition.retentionMillis() + FORGET_DELAY_MILLIS));
+            long expiredMillis =
+                    context.downtimes().before(context.nowMillis(), definition.retentionMillis() + FORGET_DELAY_MILLIS);
+            plan.forgetClosedBefore(
+                    context.moment().format() >= Format.SHARDS_WAIT_FOR_PIPES
+                            ? Math.min(expiredMillis, plan.firstClosedAheadOfPipes())
+                            : expiredMillis);
             if (change.apply(plan) instanceof Reply.Rejected rejected) {
                 return rejected;
             }

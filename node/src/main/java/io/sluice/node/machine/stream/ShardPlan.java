@@ -7,6 +7,9 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ArchivedShard;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -162,6 +165,23 @@ final class ShardPlan {
                 .filter(shard -> shard.closedMillis() < millis)
                 .forEach(shard -> forgotten.add(shard.index()));
         forgotten.forEach(shards::remove);
+    }
+
+    /** When the first shard was closed that a pipe has not finished; the greatest value if there is none. */
+    long firstClosedAheadOfPipes() {
+        long millis = Long.MAX_VALUE;
+        for (ConsumerGroup group : GroupQueries.groups(tx, stream)) {
+            if (group.name().startsWith(Pipe.GROUP_PREFIX)) {
+                Map<Integer, ShardPlacement> ahead = new TreeMap<>(shards);
+                GroupLeases.stored(tx, stream, group).stream()
+                        .filter(lease -> lease.state() == LeaseState.DONE)
+                        .forEach(lease -> ahead.remove(lease.shard()));
+                millis = ahead.values().stream()
+                        .mapToLong(ShardPlacement::closedMillis)
+                        .reduce(millis, Math::min);
+            }
+        }
+        return millis;
     }
 
     /**

@@ -1,22 +1,17 @@
 package io.sluice.node.worker.pipe;
 
 import io.sluice.node.model.Generation;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /** Counts the records that expire undelivered under one lease of a shard, each once. Thread-safe. */
 public final class ExpiredRecords {
     private final LongConsumer count;
-    private final Supplier<CompletableFuture<Boolean>> wasComplete;
 
-    /** Earlier records are delivered or counted; 0 while the shard is read from its oldest record. */
-    private long next;
+    /** Earlier records are delivered or counted, or were gone when the pipe began. */
+    private long next = 1;
 
-    /** {@code wasComplete} tells whether the shard still had all its records when the pipe was created. */
-    public ExpiredRecords(LongConsumer count, Supplier<CompletableFuture<Boolean>> wasComplete) {
+    public ExpiredRecords(LongConsumer count) {
         this.count = count;
-        this.wasComplete = wasComplete;
     }
 
     /** The numbers of a shard jump when its tablet is abandoned. How many records it had lost then is unknown. */
@@ -24,7 +19,7 @@ public final class ExpiredRecords {
         return Math.max(0, found - Math.max(expected, Generation.first(Generation.of(found))));
     }
 
-    /** The first record that is neither delivered nor counted; 0 for the oldest. */
+    /** The first record that is neither delivered nor counted. */
     public synchronized long next() {
         return next;
     }
@@ -34,11 +29,7 @@ public final class ExpiredRecords {
     }
 
     public synchronized void goneBefore(long number) {
-        if (next > 0) {
-            count.accept(between(next, number));
-        } else if (number > 1 && Generation.of(number) == 0) {
-            var unused = wasComplete.get().thenAccept(complete -> count.accept(complete ? number - 1 : 0));
-        }
+        count.accept(between(next, number));
         deliveredBefore(number);
     }
 }

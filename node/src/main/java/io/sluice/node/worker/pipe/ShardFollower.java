@@ -272,6 +272,12 @@ public final class ShardFollower implements SessionPeer {
             return checkpoint(new SequenceNumber(session().stream().id(), index(), number - 1).text(), false);
         }
 
+        /** Stores that a closed shard is done, without reading what lies before its end. */
+        public void finishAt(long end) {
+            session().skipToEnd(lease, end);
+            var unused = checkpoint("", true);
+        }
+
         /** Whether records lie between the next page and this number. */
         public boolean wouldSkip(long number) {
             return ExpiredRecords.between(Math.max(1, next()), number) > 0;

@@ -94,7 +94,7 @@ public final class PlanSource implements Source<PlannedBatch> {
      * {@code plan} is in the log, and stays until its checkpoint is. The reader is in {@code due} exactly while it is
      * {@code DUE} or {@code PLANNING}.
      */
-    private final class PlanReader implements ShardFollower.Reader, Batch<PlannedBatch> {
+    private final class PlanReader implements ShardFollower.Reader, ExpiryWatch.Reader, Batch<PlannedBatch> {
         private final ShardFollower.Shard shard;
         private final ExpiryWatch expiry;
         private State state = State.WAITING;
@@ -113,7 +113,7 @@ public final class PlanSource implements Source<PlannedBatch> {
             this.plan = shard.inheritedPlan();
             this.repeated = plan.isPresent();
             this.batch = new OpenBatch(shard.next(), counters);
-            this.expiry = new ExpiryWatch(context, shard.index(), this::skipTo);
+            this.expiry = new ExpiryWatch(context, shard, this);
         }
 
         @Override
@@ -155,8 +155,9 @@ public final class PlanSource implements Source<PlannedBatch> {
                 return;
             }
             if (batch.isEmpty() && page.getRecordsCount() == 0) {
-                expiry.check();
-                var unused = shard.checkpoint("", true);
+                shard.rewind(batch.end());
+                state = State.CAUGHT_UP;
+                expiry.checkEnd();
                 return;
             }
             int counted = count(page);
@@ -200,11 +201,17 @@ public final class PlanSource implements Source<PlannedBatch> {
         }
 
         /** Otherwise each further owner would count the expired records again. */
-        private void skipTo(long next) {
+        @Override
+        public void skipTo(long next) {
             if (isPolling() && batch.isEmpty() && shard.wouldSkip(next)) {
                 state = State.DELIVERING;
                 var unused = shard.checkpointBefore(next).thenRun(() -> beginBatchAt(next));
             }
+        }
+
+        @Override
+        public boolean isBusy() {
+            return state == State.PLANNING || state == State.DELIVERING;
         }
 
         void logPlan() {

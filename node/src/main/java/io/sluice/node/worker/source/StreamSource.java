@@ -6,6 +6,7 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.stream.group.DeadLetterSender;
 import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.worker.pipe.Outcome;
@@ -85,7 +86,7 @@ public final class StreamSource implements Source<ShardRecord> {
         return Optional.ofNullable(ready.poll());
     }
 
-    private final class PageReader implements ShardFollower.Reader {
+    private final class PageReader implements ShardFollower.Reader, ExpiryWatch.Reader {
         private final ShardFollower.Shard shard;
         private final ExpiryWatch expiry;
 
@@ -97,9 +98,12 @@ public final class StreamSource implements Source<ShardRecord> {
 
         private OptionalLong pausedUntilNanos = OptionalLong.empty();
 
+        /** From the arrival of a page until it is settled. */
+        private boolean hasPage;
+
         PageReader(ShardFollower.Shard shard) {
             this.shard = shard;
-            this.expiry = new ExpiryWatch(context, shard.index(), this::skipTo);
+            this.expiry = new ExpiryWatch(context, shard, this);
         }
 
         @Override
@@ -108,14 +112,21 @@ public final class StreamSource implements Source<ShardRecord> {
         }
 
         /** Otherwise each further owner would count the expired records again. */
-        private void skipTo(long next) {
+        @Override
+        public void skipTo(long next) {
             if (pausedUntilNanos.isEmpty() && shard.next() == expected && shard.wouldSkip(next)) {
                 expected = next;
                 var unused = shard.checkpointBefore(next);
             }
         }
 
+        @Override
+        public boolean isBusy() {
+            return hasPage;
+        }
+
         void pollAfter(long millis) {
+            hasPage = false;
             expiry.records().deliveredBefore(shard.next());
             pausedUntilNanos = OptionalLong.of(context.nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
             tick();
@@ -132,10 +143,15 @@ public final class StreamSource implements Source<ShardRecord> {
         }
 
         @Override
-        public void read(ShardRecords sent) {
-            long first = sent.getRecordsCount() == 0
-                    ? expected
-                    : SequenceNumber.of(sent.getRecords(0)).number();
+        public void read(ShardRecords page) {
+            if (page.getRecordsCount() == 0) {
+                shard.rewind(expected);
+                pollAfter(REFILL_MILLIS);
+                expiry.checkEnd();
+                return;
+            }
+            ShardRecords sent = untilGap(page);
+            long first = RecordRanges.number(sent.getRecords(0));
             expiry.records().goneBefore(first);
             long waitMillis = millisToFill(sent);
             if (waitMillis > 0) {
@@ -149,7 +165,22 @@ public final class StreamSource implements Source<ShardRecord> {
             }
         }
 
+        /** The rest is read again, so that the records of a gap are counted. */
+        private ShardRecords untilGap(ShardRecords page) {
+            List<ShardRecord> run = RecordRanges.withoutGap(page.getRecordsList());
+            if (run.size() == page.getRecordsCount()) {
+                return page;
+            }
+            shard.rewind(RecordRanges.number(run.get(run.size() - 1)) + 1);
+            return page.toBuilder()
+                    .clearRecords()
+                    .addAllRecords(run)
+                    .setEndOfShard(false)
+                    .build();
+        }
+
         private void offer(Page page) {
+            hasPage = true;
             if (page.items.isEmpty()) {
                 var unused = page.settle(Outcome.delivered(0));
             } else {
@@ -279,8 +310,8 @@ public final class StreamSource implements Source<ShardRecord> {
         private CompletableFuture<Void> advance(int itemsDone, long pauseMillis) {
             boolean whole = itemsDone == items.size();
             int done = whole ? records.size() : records.indexOf(items.get(itemsDone));
-            CompletableFuture<Void> stored = done > 0 || whole
-                    ? shard.checkpoint(done == 0 ? "" : records.get(done - 1).text(), whole && endOfShard)
+            CompletableFuture<Void> stored = done > 0
+                    ? shard.checkpoint(records.get(done - 1).text(), whole && endOfShard)
                     : CompletableFuture.allOf();
             if (!whole) {
                 shard.rewind(records.get(done).number());

@@ -3,14 +3,12 @@ package io.sluice.node.worker.pipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.model.Generation;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 final class ExpiredRecordsTest {
     private final LongAdder counted = new LongAdder();
-    private final ExpiredRecords expired =
-            new ExpiredRecords(counted::add, () -> CompletableFuture.completedFuture(true));
+    private final ExpiredRecords expired = new ExpiredRecords(counted::add);
 
     @Test
     void eachGapIsCountedOnce() {

@@ -56,6 +56,9 @@ public record GroupServices(
         GroupMeters meters,
         Duration electionTimeoutMax) {
     /** Shards that one call asks about at once. */
+    private static final StartingPosition OLDEST =
+            StartingPosition.newBuilder().setType("TRIM_HORIZON").build();
+
     private static final int LOOKUPS_MAX = 100;
 
     private static final long ELECTION_MILLIS_MIN = 2_000;
@@ -190,6 +193,12 @@ public record GroupServices(
                         .thenCompose(map -> positions(call, map, shardsUpTo(map, start), start));
     }
 
+    /** A pipe counts all that expires from its position on, so it needs one even to begin at the oldest record. */
+    public CompletableFuture<List<ShardPosition>> beginningOfPipe(
+            ApiCall call, LocatedResource stream, StartingPosition start) {
+        return beginning(call, stream, start.equals(StartingPosition.getDefaultInstance()) ? OLDEST : start);
+    }
+
     /** Adds the archived shards that were open at a position. */
     CompletableFuture<ShardMap> withShardsAt(ApiCall call, ShardMap map, StartingPosition start) {
         long millis = millisOf(map, start);
@@ -219,11 +228,21 @@ public record GroupServices(
         StreamErrors.require(
                 shards.size() == 1 || start.getSequenceNumber().isEmpty(),
                 "A sequence number is a position in one shard only.");
+        boolean mayHaveExpired = millisOf(map, start) == map.horizonMillis();
         return eachShard(
                 shards,
                 shard -> iterators
                         .seek(call, map, shard, start)
-                        .thenApply(found -> new ShardPosition(shard, found.number())));
+                        .thenApply(found -> new ShardPosition(shard, found.number()))
+                        .thenCompose(found ->
+                                mayHaveExpired ? afterExpired(map, found) : CompletableFuture.completedFuture(found)));
+    }
+
+    /** A search also finds the expired records that are not removed yet. */
+    private CompletableFuture<ShardPosition> afterExpired(ShardMap map, ShardPosition from) {
+        return new RecordRanges(this, map.stream())
+                .lag(from)
+                .thenApply(left -> new ShardPosition(from.shard(), left.first()));
     }
 
     /** Reads without waiting for records. Empty if the shard has expired. The caller must end the call. */

@@ -104,6 +104,11 @@ public final class GroupSession {
         held(lease).ifPresent(shard -> shard.rewind(number));
     }
 
+    /** Lets a checkpoint finish a closed shard whose records are gone without having been sent. */
+    public void skipToEnd(Lease lease, long end) {
+        held(lease).ifPresent(shard -> shard.skipToEnd(end));
+    }
+
     /** Number of the record with which the next poll begins; 0 for the oldest, or if the shard is lost. */
     public long next(Lease lease) {
         return held(lease).map(shard -> shard.position().next()).orElse(0L);

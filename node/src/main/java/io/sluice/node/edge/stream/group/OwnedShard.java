@@ -92,6 +92,12 @@ final class OwnedShard {
         endSent = false;
     }
 
+    /** As if all records were sent, the last of which is before this number. */
+    void skipToEnd(long end) {
+        next = end;
+        endSent = true;
+    }
+
     /** Notes that the next record cannot be read. Returns whether it is time to tell the member. */
     boolean stall(long nowNanos, long intervalNanos) {
         boolean due = stallToldNanos.isEmpty() || nowNanos - stallToldNanos.getAsLong() > intervalNanos;

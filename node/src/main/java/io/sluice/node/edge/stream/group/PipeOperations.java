@@ -30,6 +30,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.PipeOwner;
+import io.sluice.node.model.stream.ShardPosition;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -54,7 +55,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 request.getSourceQueueName().isEmpty() || !request.hasStartingPosition(),
                 "A queue has no starting position.");
         return permitted(call, request.getStreamName(), request.getSourceQueueName(), request.getPipe())
-                .thenCompose(source -> services.beginning(call, source, request.getStartingPosition())
+                .thenCompose(source -> beginning(call, source, request)
                         .thenCompose(positions -> change(
                                 call,
                                 source,
@@ -62,6 +63,13 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                                 ApiOperation.CREATE_PIPE,
                                 new ConsumerCommand.CreatePipe(stored(source, request.getPipe()), positions))))
                 .thenApply(done -> CreatePipeResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<List<ShardPosition>> beginning(
+            ApiCall call, LocatedResource source, CreatePipeRequest request) {
+        return request.getSourceQueueName().isEmpty()
+                ? services.beginningOfPipe(call, source, request.getStartingPosition())
+                : CompletableFuture.completedFuture(List.of());
     }
 
     CompletableFuture<UpdatePipeResponse> update(ApiCall call, UpdatePipeRequest request) {

@@ -12,8 +12,10 @@ import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -59,13 +61,10 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
         });
     }
 
-    /** Whether no record of a shard can have expired by that time. */
-    public CompletableFuture<Boolean> wasComplete(int shard, long millis) {
+    /** Empty if the stream has forgotten the shard. */
+    public CompletableFuture<Optional<ShardPlacement>> placement(int shard) {
         return mapWith(shard, services.step())
-                .thenApply(map -> map.all()
-                        .anyMatch(one -> one.index() == shard
-                                && Math.max(one.openedMillis(), map.definition().createdMillis())
-                                        > map.horizonMillis(millis)));
+                .thenApply(map -> map.all().filter(one -> one.index() == shard).findFirst());
     }
 
     private CompletableFuture<ShardMap> mapWith(int shard, ApiCall call) {
