@@ -1011,7 +1011,7 @@ func (x *OpenXJsonOptions) GetColumnToJsonKeyMappings() map[string]string {
 // How times are read.
 type HiveJsonOptions struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Patterns of Java's DateTimeFormatter, or `millis`.
+	// Patterns of Joda-Time, or the unit of numbers: `seconds` or `millis`.
 	TimestampFormats []string `protobuf:"bytes,1,rep,name=timestamp_formats,json=timestampFormats,proto3" json:"timestamp_formats,omitempty"`
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
