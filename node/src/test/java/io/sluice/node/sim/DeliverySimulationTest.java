@@ -17,6 +17,8 @@ import io.sluice.api.v1.StreamQueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.stream.BatchPlan;
 import java.time.Duration;
@@ -158,6 +160,50 @@ final class DeliverySimulationTest {
         killAll();
         assertThat(Stream.of("firehose:files", "handler", "queue:work").map(cluster::expiredRecords))
                 .containsOnly(0.0);
+    }
+
+    @Test
+    void aPlanSkipsNoRecordThatOnlySeemsToBeGone() {
+        createPartitioned(BY_YEAR);
+        cluster.refusedKeys = key -> true;
+        cluster.put("s", days(0, 40, "2027-01-31"));
+        cluster.pass(10_000);
+
+        hideRecords(true);
+        cluster.refusedKeys = key -> false;
+        cluster.pass(40_000);
+        assertThat(lines("")).isEmpty();
+        hideRecords(false);
+        cluster.pass(40_000);
+
+        assertThat(lines("data/2027/")).hasSize(40);
+        assertThat(cluster.expiredRecords("firehose:files")).isZero();
+    }
+
+    @Test
+    void aReferenceStaysUntilTheLeaderSaysThatItsRecordHasExpired() {
+        var queue = CreateStreamQueueRequest.newBuilder().setQueueName("work");
+        queue.addStreamConfigurationListBuilder().setStreamArn(PipeSimulation.STREAM_ARN);
+        cluster.call(StreamQueueServiceGrpc.getCreateQueueMethod(), queue.build());
+        cluster.put("s", days(0, 40, "2027-01-31"));
+        cluster.pass(10_000);
+
+        cluster.router.failingQueries = query -> query instanceof StreamQuery.Lag;
+        cluster.jump(OVER_A_DAY);
+        cluster.pass(70_000);
+        assertThat(cluster.references()).hasSize(40);
+        cluster.router.failingQueries = query -> false;
+        cluster.pass(70_000);
+
+        assertThat(cluster.references()).isEmpty();
+    }
+
+    /** The nodes' replicas seem to be empty, and no leader answers a read. */
+    private void hideRecords(boolean hidden) {
+        cluster.router.failingQueries = query -> hidden && query instanceof StreamQuery.Read;
+        cluster.router.localReplies = reply -> hidden && reply instanceof StreamReply.Batches read
+                ? new StreamReply.Batches(List.of(), 1, read.nowMillis(), false)
+                : reply;
     }
 
     @Test

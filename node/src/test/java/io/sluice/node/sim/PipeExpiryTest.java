@@ -14,6 +14,7 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.model.TabletId;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ final class PipeExpiryTest {
     private static final Duration OVER_A_DAY = Duration.ofHours(26);
 
     private final PipeCluster cluster = new PipeCluster(1);
+    private int written;
 
     @BeforeEach
     void createStream() {
@@ -131,6 +133,22 @@ final class PipeExpiryTest {
     }
 
     @Test
+    void aReplicaThatSeemsToHaveEndedFinishesNoShard() {
+        putIntoThreeLayouts();
+        cluster.router.failingQueries = query -> query instanceof StreamQuery.Read;
+        cluster.router.localReplies = reply -> reply instanceof StreamReply.Batches read
+                ? new StreamReply.Batches(List.of(), 1, read.nowMillis(), true)
+                : reply;
+        cluster.createPipe(PipeCluster.ofStream("s"), "h", handler -> handler);
+        cluster.pass(10_000);
+        cluster.router.failingQueries = query -> false;
+        cluster.router.localReplies = reply -> reply;
+        cluster.pass(20_000);
+
+        assertThat(cluster.handler("h").processed).hasSize(60);
+    }
+
+    @Test
     void whatHadExpiredBeforeThePipeWasCreatedIsNotCounted() {
         putIntoThreeLayouts();
         cluster.jump(OVER_A_DAY);
@@ -157,7 +175,12 @@ final class PipeExpiryTest {
     }
 
     private void put() {
-        cluster.put("s", IntStream.range(0, 20).mapToObj(key -> "good k" + key).toList());
+        cluster.put(
+                "s",
+                IntStream.range(written, written + 20)
+                        .mapToObj(key -> "good k" + key)
+                        .toList());
+        written += 20;
         cluster.pass(3_000);
     }
 
