@@ -124,9 +124,9 @@ final class LostTabletTest {
         assertThat(operator.attempt("status --check").exitCode()).isEqualTo(4);
 
         operator.run("send new0 meanwhile");
-        assertThat(operator.run("backup create --keep 1 " + backups))
-                .contains("incomplete")
-                .doesNotContain("deleted");
+        var created = operator.attempt("backup create --keep 1 " + backups);
+        assertThat(created.output()).contains("incomplete").doesNotContain("deleted");
+        assertThat(created.exitCode()).as(created.output()).isEqualTo(4);
         assertThat(operator.attempt("backup verify " + backups).exitCode()).isEqualTo(4);
         try (Cluster restored = operator.restore("--allow-incomplete " + backups, ClusterPlan.ofOne())) {
             assertThat(new Operator(restored).run("receive new0")).contains("meanwhile");

@@ -33,6 +33,7 @@ public final class BackupJob {
     private Optional<String> current = Optional.empty();
 
     private long takenNanos;
+    private boolean whole;
 
     /**
      * What to do.
@@ -43,8 +44,12 @@ public final class BackupJob {
      */
     public record Options(boolean full, int keep, Optional<Duration> follow, Duration snapshotInterval) {}
 
-    /** A finished backup: the size of its snapshot, and how much of that was new. */
-    public record Taken(String id, long bytes, long storedBytes) {}
+    /**
+     * A finished backup: the size of its snapshot, and how much of that was new.
+     *
+     * @param incompleteTablets those that had no leader, unless another of its restore points has all
+     */
+    public record Taken(String id, long bytes, long storedBytes, List<Integer> incompleteTablets) {}
 
     public BackupJob(
             ClientConfig config,
@@ -59,12 +64,15 @@ public final class BackupJob {
         this.results = results;
     }
 
-    /** A job that follows waits for the cluster and the store for ever, once it has taken a backup. */
-    public void run(SluiceClient client) throws IOException, InterruptedException {
+    /**
+     * Returns whether the backup is whole. A job that follows waits for the cluster and the store for ever, once it has
+     * taken a backup.
+     */
+    public boolean run(SluiceClient client) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
                 attempt(client);
-                return;
+                return whole;
             } catch (SluiceException.Unavailable | SluiceException.TimedOut | ObjectStore.Unavailable e) {
                 if (current.isEmpty() && attempt >= ATTEMPTS_MAX) {
                     throw e;
@@ -115,7 +123,11 @@ public final class BackupJob {
         current = Optional.of(backup.id());
         takenNanos = System.nanoTime();
         BackupManifest manifest = repository.manifest(backup.id());
-        results.accept(new Taken(backup.id(), BackupReader.bytes(manifest), writer.storedBytes()));
+        List<Integer> incomplete = repository.lastCompleteTime(backup.id()).isPresent()
+                ? List.of()
+                : repository.incompleteTablets(backup.id(), repository.times(backup.id()).get(0));
+        whole = incomplete.isEmpty();
+        results.accept(new Taken(backup.id(), BackupReader.bytes(manifest), writer.storedBytes(), incomplete));
         if (options.keep > 0) {
             repository
                     .keepNewest(manifest.getClusterId(), options.keep)

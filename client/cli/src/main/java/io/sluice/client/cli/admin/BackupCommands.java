@@ -91,7 +91,8 @@ public final class BackupCommands {
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
-            description = "Backs up a running cluster; stores only what the last backup does not have.")
+            description = "Backs up a running cluster; stores only what the last backup does not have. Exits with 4"
+ + " if the backup is incomplete.")
     static final class Create implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -139,20 +140,25 @@ public final class BackupCommands {
                     follow ? Optional.of(pause) : Optional.empty(),
                     span("--snapshot-interval", snapshotInterval, "30d"));
             try (Repository repository = location.open()) {
-                return cluster.run((client, out) -> new BackupJob(
+                return cluster.call((client, out) -> {
+                    BackupJob job = new BackupJob(
                                 location.global().connection(),
                                 repository,
                                 options,
                                 cluster.err()::println,
-                                taken -> print(taken, out))
-                        .run(client));
+                                taken -> print(taken, out));
+                    return job.run(client) ? ExitCode.OK : ExitCode.CONDITION;
+                });
             }
         }
 
         private static void print(BackupJob.Taken taken, Output out) {
+            Map<String, Object> fields =
+                    Fields.of("backup", taken.id(), "bytes", taken.bytes(), "stored_bytes", taken.storedBytes());
+            fields.put("incomplete_tablets", taken.incompleteTablets());
             out.print(
-                    () -> Fields.of("backup", taken.id(), "bytes", taken.bytes(), "stored_bytes", taken.storedBytes()),
-                    () -> "created backup " + taken.id() + ": " + size(taken.bytes()) + ", of which "
+                    () -> fields,
+                    () -> (taken.incompleteTablets().isEmpty() ? "created backup " : "created the incomplete backup ") + taken.id() + ": " + size(taken.bytes()) + ", of which "
                             + size(taken.storedBytes()) + " are new");
         }
 
