@@ -395,8 +395,8 @@ tier:
   # URL of a server that is compatible with S3. Empty: AWS_ENDPOINT_URL_S3, or else AWS.
   s3Endpoint: ""
 
-  # How long objects stay after their records have expired or were deleted, 1s to 3650d. Backups refer to the objects,
-  # so it should be at least as long as you keep backups.
+  # How long objects stay after their records have expired or were deleted, 1s to 3650d. Those that a backup needs
+  # stay until that backup is deleted.
   deleteDelay: 7d
 
   # After a restore: the ids of former clusters that are gone for good, so that this one may delete their objects.

@@ -2,8 +2,11 @@ package io.sluice.client;
 
 import io.sluice.api.v1.AcceptTierRequest;
 import io.sluice.api.v1.CheckTierRequest;
+import io.sluice.api.v1.DeleteTierHoldRequest;
 import io.sluice.api.v1.DescribeTierRequest;
 import io.sluice.api.v1.DetachTierRequest;
+import io.sluice.api.v1.ListTierHoldsRequest;
+import io.sluice.api.v1.TierHold;
 import io.sluice.api.v1.TierProgress;
 import io.sluice.api.v1.TierServiceGrpc;
 import java.time.Duration;
@@ -74,6 +77,20 @@ public final class TierClient {
     /** Makes the called node's store the cluster's, even if it lacks objects. Also cancels a move. */
     public void accept() {
         calls.work(TierServiceGrpc.getAcceptTierMethod(), AcceptTierRequest.getDefaultInstance(), WORK);
+    }
+
+    /** The backups that keep this cluster from deleting objects. */
+    public List<TierHold> holds() {
+        return calls.work(TierServiceGrpc.getListTierHoldsMethod(), ListTierHoldsRequest.getDefaultInstance(), WORK)
+                .getHoldsList();
+    }
+
+    /** Ends a hold. Its backups lose the objects that no cluster needs any more. */
+    public void release(String hold) {
+        calls.work(
+                TierServiceGrpc.getDeleteTierHoldMethod(),
+                DeleteTierHoldRequest.newBuilder().setName(hold).build(),
+                WORK);
     }
 
     private static void run(Consumer<Step> steps, Function<String, TierProgress> call) {

@@ -2,6 +2,9 @@ package io.sluice.objects;
 
 /** The keys in a tier. Each cluster has a folder, named by its id. */
 public final class TierLayout {
+    /** Has a file for each cluster and location of its backups, which tells what these need. */
+    public static final String HOLDS = "holds";
+
     private TierLayout() {}
 
     /** The cluster in whose folder an object is. */

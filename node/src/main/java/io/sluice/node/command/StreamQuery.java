@@ -5,6 +5,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ShardPosition;
+import io.sluice.node.model.stream.TierGarbage;
 import java.util.List;
 
 /** Queries of streams. Describe, Consumers and Inventory go to the catalog, all others to the tablets of shards. */
@@ -185,8 +186,8 @@ public sealed interface StreamQuery extends Query {
         }
     }
 
-    /** The first objects that may be deleted. */
-    record DueGarbage() implements StreamQuery {
+    /** The first objects after a given one whose time has come. Never sent to another node. */
+    record DueGarbage(TierGarbage after) implements StreamQuery {
         @Override
         public int formatMin() {
             return Format.EIGHTH;

@@ -35,7 +35,7 @@ final class OldStreams {
             new StreamQuery.Lag(STREAM, 0, 1),
             new StreamQuery.TierShards(STREAM, 0, false),
             new StreamQuery.Blocks(STREAM, 0, 0, true),
-            new StreamQuery.DueGarbage(),
+            new StreamQuery.DueGarbage(TierGarbage.START),
             new StreamQuery.Statistics(100));
 
     private static final Event DELETION =

@@ -30,6 +30,7 @@ import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.TierGarbage;
 import io.sluice.node.model.stream.TierShard;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.storage.file.StoreFiles;
@@ -376,7 +377,7 @@ final class TieringTest {
     private void tier(String cluster) throws IOException {
         TabletTier tier = upload(cluster);
         trim(tier);
-        tier.deleteGarbage();
+        tier.deleteGarbage(TierGarbage.START);
     }
 
     private TabletTier upload(String cluster) throws IOException {

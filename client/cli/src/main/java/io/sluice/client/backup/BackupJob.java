@@ -38,11 +38,13 @@ public final class BackupJob {
     /**
      * What to do.
      *
+     * @param location where the backups are, as the tier's hold names it
      * @param full store every chunk again, and read nothing of earlier backups
      * @param keep backups to keep; 0 keeps all
      * @param follow pause between restore points; empty to end after one backup
      */
-    public record Options(boolean full, int keep, Optional<Duration> follow, Duration snapshotInterval) {}
+    public record Options(
+            String location, boolean full, int keep, Optional<Duration> follow, Duration snapshotInterval) {}
 
     /**
      * A finished backup: the size of its snapshot, and how much of that was new.
@@ -65,8 +67,8 @@ public final class BackupJob {
     }
 
     /**
-     * Returns whether the backup is whole. A job that follows waits for the cluster and the store for ever, once it has
-     * taken a backup.
+     * Returns whether the backup is whole, and holds its objects in the tier. A job that follows waits for the cluster
+     * and the store for ever, once it has taken a backup.
      */
     public boolean run(SluiceClient client) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
@@ -98,19 +100,25 @@ public final class BackupJob {
         failedNode = member.nodeId();
         try (Sources source =
                 new Sources(client, node -> new SourceNode(config, node, clusterId), member, nodesOfTablets)) {
-            BackupWriter writer = new BackupWriter(repository, source, options.follow.isPresent(), out);
+            TierHolder holder = new TierHolder(
+                    repository,
+                    options.location,
+                    clusterId,
+                    hold -> source.main().putHold(hold),
+                    out);
+            BackupWriter writer = new BackupWriter(repository, source, holder, options.follow.isPresent(), out);
             BackupWriter.Open backup =
-                    current.isPresent() ? writer.reopen(current.get()) : take(writer, clusterId, previous);
+                    current.isPresent() ? writer.reopen(current.get()) : take(writer, holder, clusterId, previous);
             while (options.follow.isPresent()) {
                 TimeUnit.MILLISECONDS.sleep(options.follow.get().toMillis());
                 if (System.nanoTime() - takenNanos > options.snapshotInterval.toNanos() || !writer.extend(backup)) {
-                    backup = take(writer, clusterId, current);
+                    backup = take(writer, holder, clusterId, current);
                 }
             }
         }
     }
 
-    private BackupWriter.Open take(BackupWriter writer, String clusterId, Optional<String> previous)
+    private BackupWriter.Open take(BackupWriter writer, TierHolder holder, String clusterId, Optional<String> previous)
             throws IOException, InterruptedException {
         List<BackupManifest> known = new ArrayList<>();
         if (!options.full) {
@@ -125,14 +133,15 @@ public final class BackupJob {
         BackupManifest manifest = repository.manifest(backup.id());
         List<Integer> incomplete = repository.lastCompleteTime(backup.id()).isPresent()
                 ? List.of()
-                : repository.incompleteTablets(backup.id(), repository.times(backup.id()).get(0));
-        whole = incomplete.isEmpty();
+                : repository.incompleteTablets(
+                        backup.id(), repository.times(backup.id()).get(0));
         results.accept(new Taken(backup.id(), BackupReader.bytes(manifest), writer.storedBytes(), incomplete));
         if (options.keep > 0) {
             repository
                     .keepNewest(manifest.getClusterId(), options.keep)
                     .forEach(id -> out.accept("deleted backup " + id));
         }
+        whole = holder.renew() && incomplete.isEmpty();
         return backup;
     }
 

@@ -29,6 +29,7 @@ final class BackupWriter {
 
     private final Repository repository;
     private final Sources source;
+    private final TierHolder holder;
     private final boolean follows;
     private final Consumer<String> out;
     private List<Integer> incomplete = List.of();
@@ -38,10 +39,11 @@ final class BackupWriter {
     /** A backup whose log can be continued. */
     record Open(String id, LogCopy log) {}
 
-    BackupWriter(Repository repository, Sources source, boolean follows, Consumer<String> out) {
+    BackupWriter(Repository repository, Sources source, TierHolder holder, boolean follows, Consumer<String> out) {
         this.follows = follows;
         this.repository = repository;
         this.source = source;
+        this.holder = holder;
         this.out = out;
     }
 
@@ -62,6 +64,7 @@ final class BackupWriter {
         for (int tablet = 0; follows && tablet < point.getLogsCount(); tablet++) {
             source.keepLog(tablet, point.getLogs(tablet).getNextIndex());
         }
+        holder.cover(point);
     }
 
     /** An incomplete point does not count as a backup, so that the alert for old backups fires. */

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -40,6 +41,7 @@ public final class Repository implements AutoCloseable {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     private static final int DIGEST_CHARS = 64;
     private static final String UNFINISHED = "unfinished";
+    private static final String HOLD_NAMES = "hold-names";
 
     private final ObjectStore store;
 
@@ -97,6 +99,25 @@ public final class Repository implements AutoCloseable {
         if (store.list(UNFINISHED).contains(clusterId)) {
             store.delete(UNFINISHED + "/" + clusterId);
         }
+    }
+
+    /** The name under which the tier keeps the objects of a cluster's backups at this location. */
+    String holdName(String clusterId) throws IOException {
+        String key = HOLD_NAMES + "/" + clusterId;
+        if (!store.list(HOLD_NAMES).contains(clusterId)) {
+            store.put(key, UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
+        }
+        return new String(store.get(key), StandardCharsets.US_ASCII);
+    }
+
+    /** The id of a cluster's oldest backup. */
+    Optional<String> oldest(String clusterId) throws IOException {
+        for (String id : ids()) {
+            if (manifest(id).getClusterId().equals(clusterId)) {
+                return Optional.of(id);
+            }
+        }
+        return Optional.empty();
     }
 
     void putPoint(String id, RestorePoint point) throws IOException {

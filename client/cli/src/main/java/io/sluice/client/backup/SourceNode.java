@@ -10,11 +10,13 @@ import io.sluice.api.v1.ListTierObjectsRequest;
 import io.sluice.api.v1.ListTierObjectsResponse;
 import io.sluice.api.v1.OpenSnapshotRequest;
 import io.sluice.api.v1.OpenSnapshotResponse;
+import io.sluice.api.v1.PutTierHoldRequest;
 import io.sluice.api.v1.ReadLogRequest;
 import io.sluice.api.v1.ReadLogResponse;
 import io.sluice.api.v1.ReadSnapshotRequest;
 import io.sluice.api.v1.ReadSnapshotResponse;
 import io.sluice.api.v1.RecordBackupRequest;
+import io.sluice.api.v1.TierHold;
 import io.sluice.api.v1.TierServiceGrpc;
 import io.sluice.api.v1.VerifySnapshotRequest;
 import io.sluice.api.v1.VerifySnapshotResponse;
@@ -106,6 +108,25 @@ final class SourceNode implements AutoCloseable {
                         .build());
     }
 
+    /** False if the node's release has no holds. */
+    boolean putHold(TierHold hold) {
+        try {
+            transport
+                    .call(
+                            TierServiceGrpc.getPutTierHoldMethod(),
+                            PutTierHoldRequest.newBuilder().setHold(hold).build(),
+                            new CallSpec("", CALL, CALL))
+                    .join();
+            return true;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof CallFailure.Rejected rejected
+                    && rejected.code().equals("UNIMPLEMENTED")) {
+                return false;
+            }
+            throw failure(e);
+        }
+    }
+
     private <Q, R> void tell(MethodDescriptor<Q, R> method, Q request) {
         var unused = transport
                 .call(method, request, CallSpec.prompt("", CALL))
@@ -169,13 +190,17 @@ final class SourceNode implements AutoCloseable {
         try {
             return transport.call(method, request, new CallSpec("", time, time)).join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof CallFailure.Rejected rejected
-                    && rejected.code().startsWith("AccessDenied")) {
-                throw new SluiceException.Rejected(rejected.code(), String.valueOf(rejected.getMessage()));
-            }
-            throw new SluiceException.Unavailable(
-                    nodeId + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            throw failure(e);
         }
+    }
+
+    private SluiceException failure(CompletionException e) {
+        if (e.getCause() instanceof CallFailure.Rejected rejected
+                && rejected.code().startsWith("AccessDenied")) {
+            return new SluiceException.Rejected(rejected.code(), String.valueOf(rejected.getMessage()));
+        }
+        return new SluiceException.Unavailable(
+                nodeId + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
     }
 
     @Override

@@ -68,6 +68,9 @@ public final class TierMove {
             copyIfPresent(TierLayout.owner(folder));
             TierObjects.copyLeases(from, to, folder);
         }
+        for (String hold : from.list(TierLayout.HOLDS)) {
+            copyIfPresent(TierLayout.HOLDS + "/" + hold);
+        }
         // For a store that will be mounted at the old path.
         copyIfPresent(TierLayout.identity(cluster));
         for (MemberClient.Member one : client.members().list().members()) {

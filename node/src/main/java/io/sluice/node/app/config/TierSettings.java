@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param location {@code s3://BUCKET/PREFIX}, or a directory that all nodes share; empty for none
  * @param s3Endpoint the URL of a compatible server; empty for AWS's own rules
- * @param deleteDelay how long objects outlive their records, for backups that still refer to them
+ * @param deleteDelay how long objects outlive their records at least; backups hold theirs for longer
  * @param adoptedClusters ids of former clusters whose objects this one may delete
  */
 public record TierSettings(String location, String s3Endpoint, Duration deleteDelay, List<String> adoptedClusters)

@@ -32,6 +32,10 @@ public record AdminBinder(Authenticator callers, AuditLog.Gate audit, CallDeadli
     private static final Map<String, String> PERMITTED_AS = Map.of(
             "VerifySnapshot",
             "ReadSnapshot",
+            "PutTierHold",
+            "ReadLog",
+            "ListTierHolds",
+            "ListNodes",
             "RecordBackup",
             "ReadLog",
             "DescribePlacement",

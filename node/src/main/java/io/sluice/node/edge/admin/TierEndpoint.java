@@ -6,11 +6,18 @@ import io.sluice.api.v1.AcceptTierRequest;
 import io.sluice.api.v1.AcceptTierResponse;
 import io.sluice.api.v1.CheckTierRequest;
 import io.sluice.api.v1.CheckTierResponse;
+import io.sluice.api.v1.DeleteTierHoldRequest;
+import io.sluice.api.v1.DeleteTierHoldResponse;
 import io.sluice.api.v1.DescribeTierResponse;
 import io.sluice.api.v1.DetachTierRequest;
 import io.sluice.api.v1.DetachTierResponse;
+import io.sluice.api.v1.ListTierHoldsRequest;
+import io.sluice.api.v1.ListTierHoldsResponse;
 import io.sluice.api.v1.ListTierObjectsRequest;
 import io.sluice.api.v1.ListTierObjectsResponse;
+import io.sluice.api.v1.PutTierHoldRequest;
+import io.sluice.api.v1.PutTierHoldResponse;
+import io.sluice.api.v1.TierHold;
 import io.sluice.api.v1.TierProgress;
 import io.sluice.api.v1.TierServiceGrpc;
 import io.sluice.api.v1.TieredObject;
@@ -22,7 +29,9 @@ import io.sluice.node.leader.stream.tier.ClusterBlocks;
 import io.sluice.node.leader.stream.tier.ClusterBlocks.Cursor;
 import io.sluice.node.leader.stream.tier.ClusterBlocks.StoredObject;
 import io.sluice.node.leader.stream.tier.ObjectOperations;
+import io.sluice.node.leader.stream.tier.TierHolds;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +69,9 @@ public record TierEndpoint(
         binder.blocking(service, TierServiceGrpc.getCheckTierMethod(), executor, this::check);
         binder.blocking(service, TierServiceGrpc.getDetachTierMethod(), executor, this::detach);
         binder.blocking(service, TierServiceGrpc.getAcceptTierMethod(), executor, this::accept);
+        binder.blocking(service, TierServiceGrpc.getPutTierHoldMethod(), executor, this::putHold);
+        binder.blocking(service, TierServiceGrpc.getListTierHoldsMethod(), executor, this::listHolds);
+        binder.blocking(service, TierServiceGrpc.getDeleteTierHoldMethod(), executor, this::deleteHold);
         return service.build();
     }
 
@@ -110,6 +122,42 @@ public record TierEndpoint(
         requireTier();
         objects.tier().identity().accept();
         return AcceptTierResponse.getDefaultInstance();
+    }
+
+    private PutTierHoldResponse putHold(ApiCall call, PutTierHoldRequest request) throws IOException {
+        TierHold hold = request.getHold();
+        if (!TierHolds.isName(hold.getName())
+                || !hold.getClusterId().equals(settings.getClusterId())
+                || hold.getUntilMillis() <= Math.max(0, hold.getFromMillis())) {
+            throw new ApiFailure(AdminBinder.invalid("A hold needs a name, this cluster's id, and a span of time."));
+        }
+        holdsInOwnStore().put(hold);
+        return PutTierHoldResponse.getDefaultInstance();
+    }
+
+    private ListTierHoldsResponse listHolds(ApiCall call, ListTierHoldsRequest request) throws IOException {
+        return ListTierHoldsResponse.newBuilder().addAllHolds(bindingHolds()).build();
+    }
+
+    private DeleteTierHoldResponse deleteHold(ApiCall call, DeleteTierHoldRequest request) throws IOException {
+        if (bindingHolds().stream().noneMatch(hold -> hold.getName().equals(request.getName()))) {
+            throw new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "The tier has no such hold on this cluster's objects.");
+        }
+        objects.tier().holds().delete(request.getName());
+        return DeleteTierHoldResponse.getDefaultInstance();
+    }
+
+    private List<TierHold> bindingHolds() throws IOException {
+        List<String> folders = new ArrayList<>(objects.tier().policy().adoptedClusters());
+        folders.add(settings.getClusterId());
+        return holdsInOwnStore().on(folders);
+    }
+
+    /** A hold in an empty mount point would keep nothing. */
+    private TierHolds holdsInOwnStore() throws IOException {
+        requireTier();
+        objects.tier().identity().requireOwn();
+        return objects.tier().holds();
     }
 
     private TierProgress step(String token, Predicate<StoredObject> wanted, Work work) throws IOException {

@@ -199,7 +199,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
 
     @Override
     public Reply dueGarbage(StreamQuery.DueGarbage query, ReadContext context) {
-        return TierRules.dueGarbage(context);
+        return TierRules.dueGarbage(query.after(), context);
     }
 
     @Override

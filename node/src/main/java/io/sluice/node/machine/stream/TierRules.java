@@ -123,14 +123,15 @@ final class TierRules {
                 .toList());
     }
 
-    static Reply dueGarbage(ReadContext context) {
+    static Reply dueGarbage(TierGarbage after, ReadContext context) {
         List<TierGarbage> due = new ArrayList<>();
+        Keys.Text end = key(new TierGarbage(context.nowMillis(), ""));
         context.view()
                 .scan(
                         StreamTables.GARBAGE,
-                        new Keys.Text(""),
-                        key(new TierGarbage(context.nowMillis(), "")),
-                        (key, garbage) -> due.add(garbage) && due.size() < PAGE);
+                        after.dueMillis() < context.nowMillis() ? key(after) : end,
+                        end,
+                        (key, garbage) -> garbage.equals(after) || (due.add(garbage) && due.size() < PAGE));
         return new StreamReply.DueGarbage(due);
     }
 

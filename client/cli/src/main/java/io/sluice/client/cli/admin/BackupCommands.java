@@ -74,6 +74,12 @@ public final class BackupCommands {
             return location;
         }
 
+        String absolute() {
+            return location.contains("://")
+                    ? location
+                    : Path.of(location).toAbsolutePath().toString();
+        }
+
         Optional<URI> endpoint() {
             if (endpoint != null
                     && (endpoint.getHost() == null
@@ -92,7 +98,7 @@ public final class BackupCommands {
             name = "create",
             mixinStandardHelpOptions = true,
             description = "Backs up a running cluster; stores only what the last backup does not have. Exits with 4"
- + " if the backup is incomplete.")
+                    + " if the backup is incomplete, or cannot hold its objects in the tier.")
     static final class Create implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -135,6 +141,7 @@ public final class BackupCommands {
             }
             Duration pause = span("--log-interval", logInterval, "4m");
             BackupJob.Options options = new BackupJob.Options(
+                    location.absolute(),
                     full,
                     keep == null ? 0 : keep,
                     follow ? Optional.of(pause) : Optional.empty(),
@@ -142,11 +149,11 @@ public final class BackupCommands {
             try (Repository repository = location.open()) {
                 return cluster.call((client, out) -> {
                     BackupJob job = new BackupJob(
-                                location.global().connection(),
-                                repository,
-                                options,
-                                cluster.err()::println,
-                                taken -> print(taken, out));
+                            location.global().connection(),
+                            repository,
+                            options,
+                            cluster.err()::println,
+                            taken -> print(taken, out));
                     return job.run(client) ? ExitCode.OK : ExitCode.CONDITION;
                 });
             }
@@ -158,8 +165,9 @@ public final class BackupCommands {
             fields.put("incomplete_tablets", taken.incompleteTablets());
             out.print(
                     () -> fields,
-                    () -> (taken.incompleteTablets().isEmpty() ? "created backup " : "created the incomplete backup ") + taken.id() + ": " + size(taken.bytes()) + ", of which "
-                            + size(taken.storedBytes()) + " are new");
+                    () -> (taken.incompleteTablets().isEmpty() ? "created backup " : "created the incomplete backup ")
+                            + taken.id() + ": " + size(taken.bytes()) + ", of which " + size(taken.storedBytes())
+                            + " are new");
         }
 
         private static Duration span(String option, String given, String max) {

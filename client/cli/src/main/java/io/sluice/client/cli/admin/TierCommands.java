@@ -1,5 +1,6 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.TierHold;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TierClient;
 import io.sluice.client.backup.TierMove;
@@ -11,6 +12,8 @@ import io.sluice.objects.ObjectStore;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The verbs of tiered storage. */
 @Command(
@@ -35,7 +39,9 @@ import picocli.CommandLine.Option;
             TierCommands.Check.class,
             TierCommands.Move.class,
             TierCommands.Detach.class,
-            TierCommands.Accept.class
+            TierCommands.Accept.class,
+            TierCommands.Holds.class,
+            TierCommands.Release.class
         })
 public final class TierCommands {
     private static final Duration CALL = Duration.ofSeconds(45);
@@ -169,6 +175,60 @@ public final class TierCommands {
                                 + " Keep the old store for earlier backups and restored clusters.");
                 return print(out, "copied", result.objects(), result.bad());
             }
+        }
+    }
+
+    @Command(
+            name = "holds",
+            mixinStandardHelpOptions = true,
+            description = "Lists the locations of backups for which objects are kept.")
+    static final class Holds implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.run(CALL, (client, out) -> {
+                List<Map<String, Object>> holds =
+                        client.tier().holds().stream().map(Holds::fields).toList();
+                out.print(
+                        () -> Map.of("holds", holds),
+                        () -> Output.table(
+                                List.of("HOLD", "LOCATION", "CLUSTER", "FROM", "UNTIL"),
+                                holds.stream()
+                                        .map(hold -> hold.values().stream()
+                                                .map(String::valueOf)
+                                                .toList())
+                                        .toList()));
+            });
+        }
+
+        private static Map<String, Object> fields(TierHold hold) {
+            Map<String, Object> fields = Fields.of(
+                    "hold", hold.getName(), "location", hold.getLocation(), "cluster_id", hold.getClusterId());
+            fields.put("from", Instant.ofEpochMilli(hold.getFromMillis()).toString());
+            fields.put("until", Instant.ofEpochMilli(hold.getUntilMillis()).toString());
+            return fields;
+        }
+    }
+
+    @Command(
+            name = "release",
+            mixinStandardHelpOptions = true,
+            description = "Stops keeping objects for the backups at one location. Run it after you have deleted those.")
+    static final class Release implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "HOLD", description = "As 'sluice tier holds' lists it.")
+        private String hold;
+
+        @Override
+        public Integer call() {
+            return cluster.run(CALL, (client, out) -> {
+                client.tier().release(hold);
+                out.print(() -> Map.of("released", hold), () -> "released " + hold);
+            });
         }
     }
 

@@ -65,7 +65,8 @@ public record ObjectOperations(Tier tier, LongSupplier clockMillis) {
                         tier.policy().clusterId(),
                         object.stream(),
                         object.shard(),
-                        checked.get(0).first()));
+                        checked.get(0).first(),
+                        clockMillis.getAsLong()));
         tier.blocks().execute(object.tablet(), new StreamCommand.PlanObject(object.stream(), plan));
         tier.store().put(plan.object(), content);
         if (!Arrays.equals(tier.store().get(plan.object()), content)) {

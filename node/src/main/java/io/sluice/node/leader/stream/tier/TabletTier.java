@@ -78,7 +78,8 @@ public record TabletTier(Log log, Tier tier) {
 
     /** Uploads one object and returns whether it was full. */
     public boolean upload(TierShard shard) throws IOException {
-        String key = TierObject.newKey(tier.policy().clusterId(), shard.stream(), shard.shard(), shard.waitingFrom());
+        String key = TierObject.newKey(
+                tier.policy().clusterId(), shard.stream(), shard.shard(), shard.waitingFrom(), log.millis());
         UnaryOperator<Bytes> encryptor = tier.encryptor().get();
         TierObject object = new TierObject(key);
         fill(object, shard, encryptor);
@@ -214,16 +215,28 @@ public record TabletTier(Log log, Tier tier) {
         return ((StreamReply.TierShards) log.execute(step)).shards().get(0);
     }
 
-    /** Deletes some garbage, and returns whether there was any. */
-    public boolean deleteGarbage() throws IOException {
-        List<TierGarbage> due = new ArrayList<>(dueGarbage());
-        if (due.isEmpty()) {
-            return false;
+    /**
+     * Deletes a page of garbage, and returns where that ends; empty if there was none. What a backup holds stays as it
+     * is, because its due time tells which backups may need it.
+     */
+    public Optional<TierGarbage> deleteGarbage(TierGarbage after) throws IOException {
+        List<TierGarbage> page = dueGarbage(after);
+        if (page.isEmpty()) {
+            return Optional.empty();
         }
         tier.identity().requireShared();
-        // Once log time has passed their due time, no commit can save them any more.
-        log.execute(new TabletCommand.NoOp());
-        due.retainAll(dueGarbage());
+        List<TierGarbage> free = new ArrayList<>(page);
+        free.removeIf(tier.holds().read());
+        if (!free.isEmpty()) {
+            // Once log time has passed their due time, no commit can save them any more.
+            log.execute(new TabletCommand.NoOp());
+            free.retainAll(dueGarbage(after));
+            delete(free);
+        }
+        return Optional.of(page.get(page.size() - 1));
+    }
+
+    private void delete(List<TierGarbage> due) throws IOException {
         Map<String, Ownership.Verdict> verdicts = new HashMap<>();
         IOException failure = null;
         for (TierGarbage garbage : due) {
@@ -246,7 +259,6 @@ public record TabletTier(Log log, Tier tier) {
         if (failure != null) {
             throw failure;
         }
-        return true;
     }
 
     /** Lets later garbage have its turn. No commit can save the object, because its plan had another time. */
@@ -255,7 +267,7 @@ public record TabletTier(Log log, Tier tier) {
                 new ResourceId(0), new TierGarbage(log.millis() + tier.policy().graceMillis(), garbage.object())));
     }
 
-    private List<TierGarbage> dueGarbage() {
-        return ((StreamReply.DueGarbage) log.query(new StreamQuery.DueGarbage())).objects();
+    private List<TierGarbage> dueGarbage(TierGarbage after) {
+        return ((StreamReply.DueGarbage) log.query(new StreamQuery.DueGarbage(after))).objects();
     }
 }

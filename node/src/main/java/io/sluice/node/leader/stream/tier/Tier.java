@@ -15,4 +15,8 @@ public record Tier(
         StoreIdentity identity,
         Ownership ownership,
         ClusterBlocks blocks,
-        Supplier<UnaryOperator<Bytes>> encryptor) {}
+        Supplier<UnaryOperator<Bytes>> encryptor) {
+    public TierHolds holds() {
+        return new TierHolds(store, policy.clusterId());
+    }
+}

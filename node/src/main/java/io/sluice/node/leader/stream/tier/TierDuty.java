@@ -14,6 +14,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
+import io.sluice.node.model.stream.TierGarbage;
 import io.sluice.node.model.stream.TierShard;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
@@ -58,6 +59,11 @@ public final class TierDuty {
 
     private long surveyNanos = System.nanoTime();
     private long checkNanos = System.nanoTime();
+
+    /** Garbage up to here is held by backups. Only the next pass looks at it again, from {@code passNanos} on. */
+    private final Map<TabletId, TierGarbage> passedGarbage = new HashMap<>();
+
+    private long passNanos = System.nanoTime();
 
     public TierDuty(Tablets tablets, Tier shared, TierReport report) {
         this.tablets = tablets;
@@ -205,10 +211,18 @@ public final class TierDuty {
     }
 
     private void delete() throws IOException {
+        if (System.nanoTime() - passNanos >= 0) {
+            passedGarbage.clear();
+            passNanos = System.nanoTime()
+                    + TimeUnit.MILLISECONDS.toNanos(shared.policy().graceMillis());
+        }
         for (boolean more = true; more; ) {
             more = false;
-            for (TabletTier tier : led()) {
-                more |= tier.deleteGarbage();
+            for (TabletId tablet : ledTablets()) {
+                Optional<TierGarbage> last =
+                        tierOf(tablet).deleteGarbage(passedGarbage.getOrDefault(tablet, TierGarbage.START));
+                last.ifPresent(garbage -> passedGarbage.put(tablet, garbage));
+                more |= last.isPresent();
             }
         }
     }
@@ -246,11 +260,18 @@ public final class TierDuty {
     }
 
     private List<TabletTier> led() {
+        return ledTablets().stream().map(this::tierOf).toList();
+    }
+
+    private TabletTier tierOf(TabletId tablet) {
+        return new TabletTier(new LedLog(tablets, tablet), shared);
+    }
+
+    private List<TabletId> ledTablets() {
         return tablets.held().stream()
                 .filter(tablet -> !tablet.equals(TabletId.CATALOG)
                         && tablets.leads(tablet)
                         && tablets.format(tablet) >= Format.EIGHTH)
-                .map(tablet -> new TabletTier(new LedLog(tablets, tablet), shared))
                 .toList();
     }
 

@@ -16,6 +16,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -23,6 +25,7 @@ import java.util.zip.CheckedOutputStream;
 final class TierObject {
     static final int BYTES = 8 << 20;
     private static final int BLOCK_BYTES = 1 << 20;
+    private static final Pattern TIMED_KEY = Pattern.compile(".*/\\d+-\\p{XDigit}+-(\\d{1,18})");
     private static final int VERSION = 1;
 
     private final String key;
@@ -125,14 +128,21 @@ final class TierObject {
     }
 
     /** Each attempt to upload has its own key, so none overwrites another. */
-    static String newKey(String clusterId, ResourceId stream, int shard, long first) {
+    static String newKey(String clusterId, ResourceId stream, int shard, long first, long nowMillis) {
         return String.format(
                 Locale.ROOT,
-                "%s/%d/%d/%019d-%016x",
+                "%s/%d/%d/%019d-%016x-%d",
                 clusterId,
                 stream.value(),
                 shard,
                 first,
-                ThreadLocalRandom.current().nextLong());
+                ThreadLocalRandom.current().nextLong(),
+                nowMillis);
+    }
+
+    /** When an object's upload began; 0 for one of an earlier release, whose key does not tell. */
+    static long createdMillis(String key) {
+        Matcher parts = TIMED_KEY.matcher(key);
+        return parts.matches() ? Long.parseLong(parts.group(1)) : 0;
     }
 }
