@@ -507,6 +507,346 @@ func (*AcceptTierResponse) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{9}
 }
 
+// Request of PutTierHold.
+type PutTierHoldRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Must name the called cluster.
+	Hold          *TierHold `protobuf:"bytes,1,opt,name=hold,proto3" json:"hold,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutTierHoldRequest) Reset() {
+	*x = PutTierHoldRequest{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutTierHoldRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutTierHoldRequest) ProtoMessage() {}
+
+func (x *PutTierHoldRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutTierHoldRequest.ProtoReflect.Descriptor instead.
+func (*PutTierHoldRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *PutTierHoldRequest) GetHold() *TierHold {
+	if x != nil {
+		return x.Hold
+	}
+	return nil
+}
+
+// Response of PutTierHold.
+type PutTierHoldResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutTierHoldResponse) Reset() {
+	*x = PutTierHoldResponse{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutTierHoldResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutTierHoldResponse) ProtoMessage() {}
+
+func (x *PutTierHoldResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutTierHoldResponse.ProtoReflect.Descriptor instead.
+func (*PutTierHoldResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{11}
+}
+
+// Request of ListTierHolds.
+type ListTierHoldsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListTierHoldsRequest) Reset() {
+	*x = ListTierHoldsRequest{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListTierHoldsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListTierHoldsRequest) ProtoMessage() {}
+
+func (x *ListTierHoldsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListTierHoldsRequest.ProtoReflect.Descriptor instead.
+func (*ListTierHoldsRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{12}
+}
+
+// Response of ListTierHolds.
+type ListTierHoldsResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// By name.
+	Holds         []*TierHold `protobuf:"bytes,1,rep,name=holds,proto3" json:"holds,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListTierHoldsResponse) Reset() {
+	*x = ListTierHoldsResponse{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListTierHoldsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListTierHoldsResponse) ProtoMessage() {}
+
+func (x *ListTierHoldsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListTierHoldsResponse.ProtoReflect.Descriptor instead.
+func (*ListTierHoldsResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *ListTierHoldsResponse) GetHolds() []*TierHold {
+	if x != nil {
+		return x.Holds
+	}
+	return nil
+}
+
+// Request of DeleteTierHold.
+type DeleteTierHoldRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Of the hold.
+	Name          string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeleteTierHoldRequest) Reset() {
+	*x = DeleteTierHoldRequest{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeleteTierHoldRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeleteTierHoldRequest) ProtoMessage() {}
+
+func (x *DeleteTierHoldRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeleteTierHoldRequest.ProtoReflect.Descriptor instead.
+func (*DeleteTierHoldRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *DeleteTierHoldRequest) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+// Response of DeleteTierHold.
+type DeleteTierHoldResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeleteTierHoldResponse) Reset() {
+	*x = DeleteTierHoldResponse{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeleteTierHoldResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeleteTierHoldResponse) ProtoMessage() {}
+
+func (x *DeleteTierHoldResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeleteTierHoldResponse.ProtoReflect.Descriptor instead.
+func (*DeleteTierHoldResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{15}
+}
+
+// What the backups of one cluster at one location need of the tier. It is stored in the tier, and outlives the cluster.
+type TierHold struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// 1 to 64 letters, digits or hyphens.
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// The cluster that was backed up.
+	ClusterId string `protobuf:"bytes,2,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	// Where the backups are, for operators.
+	Location string `protobuf:"bytes,3,opt,name=location,proto3" json:"location,omitempty"`
+	// The oldest restore point, epoch milliseconds.
+	FromMillis int64 `protobuf:"varint,4,opt,name=from_millis,json=fromMillis,proto3" json:"from_millis,omitempty"`
+	// No restore point is later, epoch milliseconds.
+	UntilMillis int64 `protobuf:"varint,5,opt,name=until_millis,json=untilMillis,proto3" json:"until_millis,omitempty"`
+	// The other clusters whose objects the backups need, because this one was restored from them.
+	OriginalClusterIds []string `protobuf:"bytes,6,rep,name=original_cluster_ids,json=originalClusterIds,proto3" json:"original_cluster_ids,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *TierHold) Reset() {
+	*x = TierHold{}
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TierHold) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TierHold) ProtoMessage() {}
+
+func (x *TierHold) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TierHold.ProtoReflect.Descriptor instead.
+func (*TierHold) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *TierHold) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *TierHold) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *TierHold) GetLocation() string {
+	if x != nil {
+		return x.Location
+	}
+	return ""
+}
+
+func (x *TierHold) GetFromMillis() int64 {
+	if x != nil {
+		return x.FromMillis
+	}
+	return 0
+}
+
+func (x *TierHold) GetUntilMillis() int64 {
+	if x != nil {
+		return x.UntilMillis
+	}
+	return 0
+}
+
+func (x *TierHold) GetOriginalClusterIds() []string {
+	if x != nil {
+		return x.OriginalClusterIds
+	}
+	return nil
+}
+
 // A step of work on the objects.
 type TierProgress struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -524,7 +864,7 @@ type TierProgress struct {
 
 func (x *TierProgress) Reset() {
 	*x = TierProgress{}
-	mi := &file_sluice_api_v1_tiering_proto_msgTypes[10]
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -536,7 +876,7 @@ func (x *TierProgress) String() string {
 func (*TierProgress) ProtoMessage() {}
 
 func (x *TierProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_tiering_proto_msgTypes[10]
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -549,7 +889,7 @@ func (x *TierProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TierProgress.ProtoReflect.Descriptor instead.
 func (*TierProgress) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{10}
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *TierProgress) GetNextToken() string {
@@ -593,7 +933,7 @@ type TieredObject struct {
 
 func (x *TieredObject) Reset() {
 	*x = TieredObject{}
-	mi := &file_sluice_api_v1_tiering_proto_msgTypes[11]
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -605,7 +945,7 @@ func (x *TieredObject) String() string {
 func (*TieredObject) ProtoMessage() {}
 
 func (x *TieredObject) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_tiering_proto_msgTypes[11]
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -618,7 +958,7 @@ func (x *TieredObject) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TieredObject.ProtoReflect.Descriptor instead.
 func (*TieredObject) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{11}
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TieredObject) GetKey() string {
@@ -650,7 +990,7 @@ type TieredRange struct {
 
 func (x *TieredRange) Reset() {
 	*x = TieredRange{}
-	mi := &file_sluice_api_v1_tiering_proto_msgTypes[12]
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -662,7 +1002,7 @@ func (x *TieredRange) String() string {
 func (*TieredRange) ProtoMessage() {}
 
 func (x *TieredRange) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_tiering_proto_msgTypes[12]
+	mi := &file_sluice_api_v1_tiering_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -675,7 +1015,7 @@ func (x *TieredRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TieredRange.ProtoReflect.Descriptor instead.
 func (*TieredRange) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{12}
+	return file_sluice_api_v1_tiering_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TieredRange) GetOffset() int32 {
@@ -732,7 +1072,25 @@ const file_sluice_api_v1_tiering_proto_rawDesc = "" +
 	"\x12DetachTierResponse\x127\n" +
 	"\bprogress\x18\x01 \x01(\v2\x1b.sluice.api.v1.TierProgressR\bprogress\"\x13\n" +
 	"\x11AcceptTierRequest\"\x14\n" +
-	"\x12AcceptTierResponse\"y\n" +
+	"\x12AcceptTierResponse\"A\n" +
+	"\x12PutTierHoldRequest\x12+\n" +
+	"\x04hold\x18\x01 \x01(\v2\x17.sluice.api.v1.TierHoldR\x04hold\"\x15\n" +
+	"\x13PutTierHoldResponse\"\x16\n" +
+	"\x14ListTierHoldsRequest\"F\n" +
+	"\x15ListTierHoldsResponse\x12-\n" +
+	"\x05holds\x18\x01 \x03(\v2\x17.sluice.api.v1.TierHoldR\x05holds\"+\n" +
+	"\x15DeleteTierHoldRequest\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\"\x18\n" +
+	"\x16DeleteTierHoldResponse\"\xcf\x01\n" +
+	"\bTierHold\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x02 \x01(\tR\tclusterId\x12\x1a\n" +
+	"\blocation\x18\x03 \x01(\tR\blocation\x12\x1f\n" +
+	"\vfrom_millis\x18\x04 \x01(\x03R\n" +
+	"fromMillis\x12!\n" +
+	"\funtil_millis\x18\x05 \x01(\x03R\vuntilMillis\x120\n" +
+	"\x14original_cluster_ids\x18\x06 \x03(\tR\x12originalClusterIds\"y\n" +
 	"\fTierProgress\x12\x1d\n" +
 	"\n" +
 	"next_token\x18\x01 \x01(\tR\tnextToken\x12\x18\n" +
@@ -745,7 +1103,7 @@ const file_sluice_api_v1_tiering_proto_rawDesc = "" +
 	"\vTieredRange\x12\x16\n" +
 	"\x06offset\x18\x01 \x01(\x05R\x06offset\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x05R\x04size\x12\x16\n" +
-	"\x06crc32c\x18\x03 \x01(\aR\x06crc32c2\xbe\x03\n" +
+	"\x06crc32c\x18\x03 \x01(\aR\x06crc32c2\xcf\x05\n" +
 	"\vTierService\x12W\n" +
 	"\fDescribeTier\x12\".sluice.api.v1.DescribeTierRequest\x1a#.sluice.api.v1.DescribeTierResponse\x12`\n" +
 	"\x0fListTierObjects\x12%.sluice.api.v1.ListTierObjectsRequest\x1a&.sluice.api.v1.ListTierObjectsResponse\x12N\n" +
@@ -753,7 +1111,10 @@ const file_sluice_api_v1_tiering_proto_rawDesc = "" +
 	"\n" +
 	"DetachTier\x12 .sluice.api.v1.DetachTierRequest\x1a!.sluice.api.v1.DetachTierResponse\x12Q\n" +
 	"\n" +
-	"AcceptTier\x12 .sluice.api.v1.AcceptTierRequest\x1a!.sluice.api.v1.AcceptTierResponseB:\n" +
+	"AcceptTier\x12 .sluice.api.v1.AcceptTierRequest\x1a!.sluice.api.v1.AcceptTierResponse\x12T\n" +
+	"\vPutTierHold\x12!.sluice.api.v1.PutTierHoldRequest\x1a\".sluice.api.v1.PutTierHoldResponse\x12Z\n" +
+	"\rListTierHolds\x12#.sluice.api.v1.ListTierHoldsRequest\x1a$.sluice.api.v1.ListTierHoldsResponse\x12]\n" +
+	"\x0eDeleteTierHold\x12$.sluice.api.v1.DeleteTierHoldRequest\x1a%.sluice.api.v1.DeleteTierHoldResponseB:\n" +
 	"\x10io.sluice.api.v1B\fTieringProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -768,7 +1129,7 @@ func file_sluice_api_v1_tiering_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_tiering_proto_rawDescData
 }
 
-var file_sluice_api_v1_tiering_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_sluice_api_v1_tiering_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
 var file_sluice_api_v1_tiering_proto_goTypes = []any{
 	(*DescribeTierRequest)(nil),     // 0: sluice.api.v1.DescribeTierRequest
 	(*DescribeTierResponse)(nil),    // 1: sluice.api.v1.DescribeTierResponse
@@ -780,30 +1141,45 @@ var file_sluice_api_v1_tiering_proto_goTypes = []any{
 	(*DetachTierResponse)(nil),      // 7: sluice.api.v1.DetachTierResponse
 	(*AcceptTierRequest)(nil),       // 8: sluice.api.v1.AcceptTierRequest
 	(*AcceptTierResponse)(nil),      // 9: sluice.api.v1.AcceptTierResponse
-	(*TierProgress)(nil),            // 10: sluice.api.v1.TierProgress
-	(*TieredObject)(nil),            // 11: sluice.api.v1.TieredObject
-	(*TieredRange)(nil),             // 12: sluice.api.v1.TieredRange
+	(*PutTierHoldRequest)(nil),      // 10: sluice.api.v1.PutTierHoldRequest
+	(*PutTierHoldResponse)(nil),     // 11: sluice.api.v1.PutTierHoldResponse
+	(*ListTierHoldsRequest)(nil),    // 12: sluice.api.v1.ListTierHoldsRequest
+	(*ListTierHoldsResponse)(nil),   // 13: sluice.api.v1.ListTierHoldsResponse
+	(*DeleteTierHoldRequest)(nil),   // 14: sluice.api.v1.DeleteTierHoldRequest
+	(*DeleteTierHoldResponse)(nil),  // 15: sluice.api.v1.DeleteTierHoldResponse
+	(*TierHold)(nil),                // 16: sluice.api.v1.TierHold
+	(*TierProgress)(nil),            // 17: sluice.api.v1.TierProgress
+	(*TieredObject)(nil),            // 18: sluice.api.v1.TieredObject
+	(*TieredRange)(nil),             // 19: sluice.api.v1.TieredRange
 }
 var file_sluice_api_v1_tiering_proto_depIdxs = []int32{
-	11, // 0: sluice.api.v1.ListTierObjectsResponse.objects:type_name -> sluice.api.v1.TieredObject
-	10, // 1: sluice.api.v1.CheckTierResponse.progress:type_name -> sluice.api.v1.TierProgress
-	10, // 2: sluice.api.v1.DetachTierResponse.progress:type_name -> sluice.api.v1.TierProgress
-	12, // 3: sluice.api.v1.TieredObject.ranges:type_name -> sluice.api.v1.TieredRange
-	0,  // 4: sluice.api.v1.TierService.DescribeTier:input_type -> sluice.api.v1.DescribeTierRequest
-	2,  // 5: sluice.api.v1.TierService.ListTierObjects:input_type -> sluice.api.v1.ListTierObjectsRequest
-	4,  // 6: sluice.api.v1.TierService.CheckTier:input_type -> sluice.api.v1.CheckTierRequest
-	6,  // 7: sluice.api.v1.TierService.DetachTier:input_type -> sluice.api.v1.DetachTierRequest
-	8,  // 8: sluice.api.v1.TierService.AcceptTier:input_type -> sluice.api.v1.AcceptTierRequest
-	1,  // 9: sluice.api.v1.TierService.DescribeTier:output_type -> sluice.api.v1.DescribeTierResponse
-	3,  // 10: sluice.api.v1.TierService.ListTierObjects:output_type -> sluice.api.v1.ListTierObjectsResponse
-	5,  // 11: sluice.api.v1.TierService.CheckTier:output_type -> sluice.api.v1.CheckTierResponse
-	7,  // 12: sluice.api.v1.TierService.DetachTier:output_type -> sluice.api.v1.DetachTierResponse
-	9,  // 13: sluice.api.v1.TierService.AcceptTier:output_type -> sluice.api.v1.AcceptTierResponse
-	9,  // [9:14] is the sub-list for method output_type
-	4,  // [4:9] is the sub-list for method input_type
-	4,  // [4:4] is the sub-list for extension type_name
-	4,  // [4:4] is the sub-list for extension extendee
-	0,  // [0:4] is the sub-list for field type_name
+	18, // 0: sluice.api.v1.ListTierObjectsResponse.objects:type_name -> sluice.api.v1.TieredObject
+	17, // 1: sluice.api.v1.CheckTierResponse.progress:type_name -> sluice.api.v1.TierProgress
+	17, // 2: sluice.api.v1.DetachTierResponse.progress:type_name -> sluice.api.v1.TierProgress
+	16, // 3: sluice.api.v1.PutTierHoldRequest.hold:type_name -> sluice.api.v1.TierHold
+	16, // 4: sluice.api.v1.ListTierHoldsResponse.holds:type_name -> sluice.api.v1.TierHold
+	19, // 5: sluice.api.v1.TieredObject.ranges:type_name -> sluice.api.v1.TieredRange
+	0,  // 6: sluice.api.v1.TierService.DescribeTier:input_type -> sluice.api.v1.DescribeTierRequest
+	2,  // 7: sluice.api.v1.TierService.ListTierObjects:input_type -> sluice.api.v1.ListTierObjectsRequest
+	4,  // 8: sluice.api.v1.TierService.CheckTier:input_type -> sluice.api.v1.CheckTierRequest
+	6,  // 9: sluice.api.v1.TierService.DetachTier:input_type -> sluice.api.v1.DetachTierRequest
+	8,  // 10: sluice.api.v1.TierService.AcceptTier:input_type -> sluice.api.v1.AcceptTierRequest
+	10, // 11: sluice.api.v1.TierService.PutTierHold:input_type -> sluice.api.v1.PutTierHoldRequest
+	12, // 12: sluice.api.v1.TierService.ListTierHolds:input_type -> sluice.api.v1.ListTierHoldsRequest
+	14, // 13: sluice.api.v1.TierService.DeleteTierHold:input_type -> sluice.api.v1.DeleteTierHoldRequest
+	1,  // 14: sluice.api.v1.TierService.DescribeTier:output_type -> sluice.api.v1.DescribeTierResponse
+	3,  // 15: sluice.api.v1.TierService.ListTierObjects:output_type -> sluice.api.v1.ListTierObjectsResponse
+	5,  // 16: sluice.api.v1.TierService.CheckTier:output_type -> sluice.api.v1.CheckTierResponse
+	7,  // 17: sluice.api.v1.TierService.DetachTier:output_type -> sluice.api.v1.DetachTierResponse
+	9,  // 18: sluice.api.v1.TierService.AcceptTier:output_type -> sluice.api.v1.AcceptTierResponse
+	11, // 19: sluice.api.v1.TierService.PutTierHold:output_type -> sluice.api.v1.PutTierHoldResponse
+	13, // 20: sluice.api.v1.TierService.ListTierHolds:output_type -> sluice.api.v1.ListTierHoldsResponse
+	15, // 21: sluice.api.v1.TierService.DeleteTierHold:output_type -> sluice.api.v1.DeleteTierHoldResponse
+	14, // [14:22] is the sub-list for method output_type
+	6,  // [6:14] is the sub-list for method input_type
+	6,  // [6:6] is the sub-list for extension type_name
+	6,  // [6:6] is the sub-list for extension extendee
+	0,  // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_tiering_proto_init() }
@@ -817,7 +1193,7 @@ func file_sluice_api_v1_tiering_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_tiering_proto_rawDesc), len(file_sluice_api_v1_tiering_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   13,
+			NumMessages:   20,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

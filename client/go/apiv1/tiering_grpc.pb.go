@@ -23,6 +23,9 @@ const (
 	TierService_CheckTier_FullMethodName       = "/sluice.api.v1.TierService/CheckTier"
 	TierService_DetachTier_FullMethodName      = "/sluice.api.v1.TierService/DetachTier"
 	TierService_AcceptTier_FullMethodName      = "/sluice.api.v1.TierService/AcceptTier"
+	TierService_PutTierHold_FullMethodName     = "/sluice.api.v1.TierService/PutTierHold"
+	TierService_ListTierHolds_FullMethodName   = "/sluice.api.v1.TierService/ListTierHolds"
+	TierService_DeleteTierHold_FullMethodName  = "/sluice.api.v1.TierService/DeleteTierHold"
 )
 
 // TierServiceClient is the client API for TierService service.
@@ -41,6 +44,12 @@ type TierServiceClient interface {
 	DetachTier(ctx context.Context, in *DetachTierRequest, opts ...grpc.CallOption) (*DetachTierResponse, error)
 	// Makes the called node's store the cluster's, even if it lacks objects. Also cancels a move.
 	AcceptTier(ctx context.Context, in *AcceptTierRequest, opts ...grpc.CallOption) (*AcceptTierResponse, error)
+	// Keeps the objects that the backups at one location need, or renews that. Needs the permission of ReadLog.
+	PutTierHold(ctx context.Context, in *PutTierHoldRequest, opts ...grpc.CallOption) (*PutTierHoldResponse, error)
+	// Lists the holds that can keep this cluster from deleting an object. Needs the permission of ListNodes.
+	ListTierHolds(ctx context.Context, in *ListTierHoldsRequest, opts ...grpc.CallOption) (*ListTierHoldsResponse, error)
+	// Ends one of these holds. Its backups lose the objects that no cluster needs any more.
+	DeleteTierHold(ctx context.Context, in *DeleteTierHoldRequest, opts ...grpc.CallOption) (*DeleteTierHoldResponse, error)
 }
 
 type tierServiceClient struct {
@@ -101,6 +110,36 @@ func (c *tierServiceClient) AcceptTier(ctx context.Context, in *AcceptTierReques
 	return out, nil
 }
 
+func (c *tierServiceClient) PutTierHold(ctx context.Context, in *PutTierHoldRequest, opts ...grpc.CallOption) (*PutTierHoldResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PutTierHoldResponse)
+	err := c.cc.Invoke(ctx, TierService_PutTierHold_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *tierServiceClient) ListTierHolds(ctx context.Context, in *ListTierHoldsRequest, opts ...grpc.CallOption) (*ListTierHoldsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListTierHoldsResponse)
+	err := c.cc.Invoke(ctx, TierService_ListTierHolds_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *tierServiceClient) DeleteTierHold(ctx context.Context, in *DeleteTierHoldRequest, opts ...grpc.CallOption) (*DeleteTierHoldResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DeleteTierHoldResponse)
+	err := c.cc.Invoke(ctx, TierService_DeleteTierHold_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // TierServiceServer is the server API for TierService service.
 // All implementations must embed UnimplementedTierServiceServer
 // for forward compatibility.
@@ -117,6 +156,12 @@ type TierServiceServer interface {
 	DetachTier(context.Context, *DetachTierRequest) (*DetachTierResponse, error)
 	// Makes the called node's store the cluster's, even if it lacks objects. Also cancels a move.
 	AcceptTier(context.Context, *AcceptTierRequest) (*AcceptTierResponse, error)
+	// Keeps the objects that the backups at one location need, or renews that. Needs the permission of ReadLog.
+	PutTierHold(context.Context, *PutTierHoldRequest) (*PutTierHoldResponse, error)
+	// Lists the holds that can keep this cluster from deleting an object. Needs the permission of ListNodes.
+	ListTierHolds(context.Context, *ListTierHoldsRequest) (*ListTierHoldsResponse, error)
+	// Ends one of these holds. Its backups lose the objects that no cluster needs any more.
+	DeleteTierHold(context.Context, *DeleteTierHoldRequest) (*DeleteTierHoldResponse, error)
 	mustEmbedUnimplementedTierServiceServer()
 }
 
@@ -141,6 +186,15 @@ func (UnimplementedTierServiceServer) DetachTier(context.Context, *DetachTierReq
 }
 func (UnimplementedTierServiceServer) AcceptTier(context.Context, *AcceptTierRequest) (*AcceptTierResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method AcceptTier not implemented")
+}
+func (UnimplementedTierServiceServer) PutTierHold(context.Context, *PutTierHoldRequest) (*PutTierHoldResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method PutTierHold not implemented")
+}
+func (UnimplementedTierServiceServer) ListTierHolds(context.Context, *ListTierHoldsRequest) (*ListTierHoldsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListTierHolds not implemented")
+}
+func (UnimplementedTierServiceServer) DeleteTierHold(context.Context, *DeleteTierHoldRequest) (*DeleteTierHoldResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DeleteTierHold not implemented")
 }
 func (UnimplementedTierServiceServer) mustEmbedUnimplementedTierServiceServer() {}
 func (UnimplementedTierServiceServer) testEmbeddedByValue()                     {}
@@ -253,6 +307,60 @@ func _TierService_AcceptTier_Handler(srv interface{}, ctx context.Context, dec f
 	return interceptor(ctx, in, info, handler)
 }
 
+func _TierService_PutTierHold_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PutTierHoldRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(TierServiceServer).PutTierHold(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: TierService_PutTierHold_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(TierServiceServer).PutTierHold(ctx, req.(*PutTierHoldRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _TierService_ListTierHolds_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListTierHoldsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(TierServiceServer).ListTierHolds(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: TierService_ListTierHolds_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(TierServiceServer).ListTierHolds(ctx, req.(*ListTierHoldsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _TierService_DeleteTierHold_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DeleteTierHoldRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(TierServiceServer).DeleteTierHold(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: TierService_DeleteTierHold_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(TierServiceServer).DeleteTierHold(ctx, req.(*DeleteTierHoldRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // TierService_ServiceDesc is the grpc.ServiceDesc for TierService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -279,6 +387,18 @@ var TierService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "AcceptTier",
 			Handler:    _TierService_AcceptTier_Handler,
+		},
+		{
+			MethodName: "PutTierHold",
+			Handler:    _TierService_PutTierHold_Handler,
+		},
+		{
+			MethodName: "ListTierHolds",
+			Handler:    _TierService_ListTierHolds_Handler,
+		},
+		{
+			MethodName: "DeleteTierHold",
+			Handler:    _TierService_DeleteTierHold_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},
