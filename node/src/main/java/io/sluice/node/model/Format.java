@@ -164,6 +164,9 @@ public final class Format {
     /** After a reset, a pipe to a queue has new delivery cursors, so the queue takes earlier records again. */
     public static final int CURSORS_AFTER_RESETS = SIXTEENTH;
 
+    /** A pipe splits a large record into several messages, each with a number of its own under the queue's cursor. */
+    public static final int RECORDS_IN_PARTS = SIXTEENTH;
+
     /** An expired shard stays until the pipes of its stream have passed it, and so have counted what they missed. */
     public static final int SHARDS_WAIT_FOR_PIPES = SIXTEENTH;
 

@@ -66,7 +66,7 @@ final class PipedRecords {
         ShardRecord record = records.next();
         List<ShardRecord> unpacked = unpacks ? KplAggregates.unpack(record) : List.of();
         ofAggregate = !unpacked.isEmpty();
-        if (!ofAggregate && RecordMessages.partsOf(record) == 1) {
+        if (!ofAggregate && messages.partsOf(record) == 1) {
             return filter.test(record) ? messages.items(record) : List.of();
         }
         userRecords = (ofAggregate ? unpacked : List.of(record)).listIterator();
@@ -79,7 +79,7 @@ final class PipedRecords {
         int index = userRecords.nextIndex();
         ShardRecord record = userRecords.next();
         int first = nextSubNumber;
-        nextSubNumber += RecordMessages.partsOf(record);
+        nextSubNumber += messages.partsOf(record);
         if (!filter.test(record)) {
             return List.of();
         }

@@ -75,9 +75,10 @@ public final class QueueSink implements Sink<ShardRecord> {
     }
 
     private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, List<ShardRecord> records) {
+        int format = services.queues().format(queue.tablet());
         RecordMessages messages = new RecordMessages(
-                pipe.sourceResource(), pipe.queueName(), services.parts().cipher());
-        boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
+                pipe.sourceResource(), pipe.queueName(), services.parts().cipher(), format >= Format.RECORDS_IN_PARTS);
+        boolean unpacks = format >= Format.SIXTH;
         long position = RunningSteps.position(
                 cursor.shard(), SequenceNumber.of(records.get(0)).number());
         return appendRest(queue, cursor, position, new PipedRecords(records, messages, filter::passes, unpacks));

@@ -64,6 +64,19 @@ final class PipedRecordsTest {
         assertThat(bodies).containsExactly(first, first, first, "a", second, second, second, "b", "c");
     }
 
+    /** A former release could take the shard over, and would skip as many records as there are further parts. */
+    @Test
+    void beforeTheUpgradeEachRecordHasOneNumber() {
+        String large = "x".repeat(2_500_000);
+        List<ShardRecord> page =
+                List.of(record(1, ByteString.copyFromUtf8(large)), record(2, aggregate(List.of(large, "a"), 0)));
+
+        step(piped(page, /* splits= */ false));
+
+        assertThat(bodies)
+                .containsExactly(page.get(0).getSequenceNumber(), page.get(1).getSequenceNumber(), "a");
+    }
+
     @Test
     void aRecordThatOnlyResemblesAnAggregateStaysWhole() {
         byte[] valid = aggregate(List.of("a", "b"), 0).toByteArray();
@@ -96,9 +109,14 @@ final class PipedRecordsTest {
     }
 
     private static PipedRecords piped(List<ShardRecord> page) {
+        return piped(page, /* splits= */ true);
+    }
+
+    private static PipedRecords piped(List<ShardRecord> page, boolean splits) {
         return new PipedRecords(
                 page,
-                new RecordMessages(new ResourceName(ResourceKind.STREAM, "0", "s"), "q.fifo", new PayloadCipher()),
+                new RecordMessages(
+                        new ResourceName(ResourceKind.STREAM, "0", "s"), "q.fifo", new PayloadCipher(), splits),
                 record -> !record.getData().toStringUtf8().endsWith("7"),
                 true);
     }

@@ -45,7 +45,7 @@ public record DeadLetterSender(GroupServices services, LocatedResource stream, L
 
     private CompletableFuture<Void> send(ShardRecord record, String failure) {
         var messages = new RecordMessages(
-                stream.name(), queue.name().name(), services.parts().cipher());
+                stream.name(), queue.name().name(), services.parts().cipher(), /* splits= */ true);
         return Futures.inOrder(messages.deadLetters(record, failure), this::send)
                 .thenRun(() -> services.meters().deadLetters().increment());
     }

@@ -55,10 +55,10 @@ public record GroupServices(
         ResourceRouting queues,
         GroupMeters meters,
         Duration electionTimeoutMax) {
-    /** Shards that one call asks about at once. */
     private static final StartingPosition OLDEST =
             StartingPosition.newBuilder().setType("TRIM_HORIZON").build();
 
+    /** Shards that one call asks about at once. */
     private static final int LOOKUPS_MAX = 100;
 
     private static final long ELECTION_MILLIS_MIN = 2_000;

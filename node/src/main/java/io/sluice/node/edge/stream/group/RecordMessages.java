@@ -12,6 +12,7 @@ import io.sluice.node.edge.resource.UserAttribute;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceName;
 import java.math.RoundingMode;
 import java.util.Base64;
@@ -21,8 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes messages for one queue out of the records of one stream. They hold all data, because they can outlive it. */
-public record RecordMessages(ResourceName stream, String queue, PayloadCipher cipher) {
+/**
+ * Makes messages for one queue out of the records of one stream. They hold all data, because they can outlive it.
+ *
+ * @param splits false before {@link Format#RECORDS_IN_PARTS}: a record that fits no message is then only referred to
+ */
+public record RecordMessages(ResourceName stream, String queue, PayloadCipher cipher, boolean splits) {
     private static final int BODY_BYTES_MAX = 1 << 20;
 
     /** With its attributes, a part is no larger than SQS allows. */
@@ -33,8 +38,8 @@ public record RecordMessages(ResourceName stream, String queue, PayloadCipher ci
     private static final Digests DIGESTS = new Digests();
 
     /** How many messages a record becomes. */
-    public static int partsOf(ShardRecord record) {
-        return record.getData().size() <= BODY_BYTES_MAX
+    public int partsOf(ShardRecord record) {
+        return !splits || record.getData().size() <= BODY_BYTES_MAX
                 ? 1
                 : IntMath.divide(record.getData().size(), PART_BYTES, RoundingMode.CEILING);
     }
@@ -75,7 +80,7 @@ public record RecordMessages(ResourceName stream, String queue, PayloadCipher ci
         }
     }
 
-    private static List<Content> contents(ShardRecord record) {
+    private List<Content> contents(ShardRecord record) {
         ByteString data = record.getData();
         int parts = partsOf(record);
         if (parts > 1) {
@@ -86,8 +91,8 @@ public record RecordMessages(ResourceName stream, String queue, PayloadCipher ci
                             (part + 1) + "/" + parts))
                     .toList();
         }
-        if (data.isEmpty()) {
-            return List.of(Content.attached(record, data, ""));
+        if (data.isEmpty() || data.size() > BODY_BYTES_MAX) {
+            return List.of(Content.attached(record, ByteString.EMPTY, ""));
         }
         if (data.isValidUtf8() && MessageText.isLegal(data.toStringUtf8())) {
             return List.of(Content.inBody("text", data));
