@@ -8,7 +8,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.model.queue.GroupState;
-import io.sluice.node.model.queue.browse.Selection;
+import io.sluice.node.model.queue.MessageIdentity;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,8 +49,8 @@ final class GroupActions {
                         line.text("group"),
                         line.has("discard"),
                         line.find("message")
-                                .map(sequence ->
-                                        new Selection.Id(queues.apply(line.text("queue")), Long.parseLong(sequence))),
+                                .map(sequence -> new MessageIdentity(
+                                        queues.apply(line.text("queue")), Long.parseLong(sequence))),
                         line.has("if-stuck")));
             case "release" ->
                 Optional.of(new GroupChange.Release(line.receipts().get(0)));

@@ -12,6 +12,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.RedriveId;
@@ -123,9 +124,9 @@ final class MoveActions {
                 line.find("brought-by").map(this::id).map(id -> new RedriveId(id.queue(), id.sequence()))));
     }
 
-    private Selection.Id id(String text) {
+    private MessageIdentity id(String text) {
         String[] parts = text.split("/");
-        return new Selection.Id(queues.apply(parts[0]), ScriptLine.sequence(parts[1]));
+        return new MessageIdentity(queues.apply(parts[0]), ScriptLine.sequence(parts[1]));
     }
 
     Optional<Redrive> redrive(ScriptLine line) {

@@ -2,7 +2,6 @@ package io.sluice.node.model.queue;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
-import io.sluice.node.model.queue.browse.Selection;
 import java.util.Optional;
 
 /**
@@ -28,7 +27,7 @@ public sealed interface GroupChange {
      * @param message if present, only this message is removed; needs {@link Format#CHECKED_SKIPS}
      * @param onlyIfStuck whether only a stuck message is removed; needs {@link Format#CHECKED_SKIPS}
      */
-    record Skip(String group, boolean discard, Optional<Selection.Id> message, boolean onlyIfStuck)
+    record Skip(String group, boolean discard, Optional<MessageIdentity> message, boolean onlyIfStuck)
             implements GroupChange {
         /** Removes whichever message is the first. */
         public Skip(String group, boolean discard) {
@@ -41,7 +40,7 @@ public sealed interface GroupChange {
          * group is parked. A deletion cannot be undone, so it needs a failed message that no consumer is working on.
          */
         public boolean allows(MessageOrigin first, long receives, boolean inFlight, boolean parked) {
-            Selection.Id id = new Selection.Id(first.queue(), first.sequence());
+            MessageIdentity id = new MessageIdentity(first.queue(), first.sequence());
             boolean hasFailed = receives > (inFlight ? 1 : 0);
             boolean stuck = discard ? hasFailed && !inFlight : hasFailed || parked;
             return message.map(id::equals).orElse(true) && (stuck || !onlyIfStuck);

@@ -21,7 +21,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupPolicy;
-import io.sluice.node.model.queue.browse.Selection;
+import io.sluice.node.model.queue.MessageIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,7 +180,7 @@ final class MessageGroupOperationsTest {
         skip("g", MessageIds.UNMASKED.of(queue(), 5));
 
         assertThat(changes())
-                .containsExactly(new GroupChange.Skip("g", true, Optional.of(new Selection.Id(queue(), 5)), false));
+                .containsExactly(new GroupChange.Skip("g", true, Optional.of(new MessageIdentity(queue(), 5)), false));
         assertFails(
                 () -> skip("g", "nonsense"),
                 Status.Code.INVALID_ARGUMENT,

@@ -14,10 +14,10 @@ import io.sluice.api.v1.UndoRedriveRequest;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.browse.BrowseCursor;
 import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.model.queue.browse.DeadLetterCount;
-import io.sluice.node.model.queue.browse.Selection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -58,7 +58,7 @@ final class RedriveOperationsTest {
         ResourceId orders = new ResourceId(42);
         api.router.counts = new QueueReply.DeadLetterCounts(
                 List.of(new DeadLetterCount(
-                        "broken", "orders", 17, 1_000, 2_000, List.of(new Selection.Id(orders, 5)))),
+                        "broken", "orders", 17, 1_000, 2_000, List.of(new MessageIdentity(orders, 5)))),
                 new BrowseCursor(1, 20, 1),
                 true,
                 100,
@@ -82,7 +82,7 @@ final class RedriveOperationsTest {
         assertThat(api.router.browses.get(0).filter().selection()).hasValueSatisfying(selection -> {
             assertThat(selection.reasons()).containsExactly("broken");
             assertThat(selection.sources()).containsExactly("orders");
-            assertThat(selection.ids()).containsExactly(new Selection.Id(orders, 5));
+            assertThat(selection.ids()).containsExactly(new MessageIdentity(orders, 5));
         });
     }
 

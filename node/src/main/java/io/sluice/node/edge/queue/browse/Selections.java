@@ -5,6 +5,7 @@ import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.browse.BrowseFilter;
 import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.model.queue.browse.Selection;
@@ -23,13 +24,13 @@ public final class Selections {
             return Validated.bad(QueueErrors.invalid(
                     "A selection has at most " + Limits.SELECTED_MAX + " reasons, queues and message ids each."));
         }
-        List<Selection.Id> ids = new ArrayList<>();
+        List<MessageIdentity> ids = new ArrayList<>();
         for (String text : given.getMessageIdsList()) {
             Optional<MessageIds.Origin> id = messageIds.read(text);
             if (id.isEmpty()) {
                 return Validated.bad(QueueErrors.value(text, "MessageIds", "It is no message id of this cluster."));
             }
-            ids.add(new Selection.Id(id.get().queue(), id.get().sequence()));
+            ids.add(new MessageIdentity(id.get().queue(), id.get().sequence()));
         }
         return Validated.good(
                 new Selection(given.getReasonsList(), given.getSourceQueuesList(), ids, Optional.empty()));

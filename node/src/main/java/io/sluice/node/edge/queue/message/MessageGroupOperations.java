@@ -35,8 +35,8 @@ import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupEntry;
 import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.model.queue.GroupState;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
-import io.sluice.node.model.queue.browse.Selection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -100,8 +100,8 @@ public final class MessageGroupOperations {
 
     private Validated<GroupChange.Skip> skipOf(SkipMessageGroupHeadRequest request) {
         String named = request.getMessageId();
-        Optional<Selection.Id> message =
-                routing.messageIds().read(named).map(id -> new Selection.Id(id.queue(), id.sequence()));
+        Optional<MessageIdentity> message =
+                routing.messageIds().read(named).map(id -> new MessageIdentity(id.queue(), id.sequence()));
         if (message.isEmpty() && !named.isEmpty()) {
             return Validated.bad(QueueErrors.value(named, "MessageId", "It is no message id of this cluster."));
         }

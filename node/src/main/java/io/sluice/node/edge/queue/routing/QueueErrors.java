@@ -146,6 +146,12 @@ public final class QueueErrors {
                 "The session has ended: its client has said nothing for " + seconds + " seconds.");
     }
 
+    private static ApiError deletedRecently() {
+        return new ApiError(
+                ErrorShape.QUEUE_DELETED_RECENTLY,
+                "You must wait 60 seconds after deleting a queue before you can create another with the same name.");
+    }
+
     public static ApiError tooManyTags(ResourceName queue) {
         return invalid("Too many tags added for queue " + queue.name() + ".");
     }
@@ -255,11 +261,7 @@ public final class QueueErrors {
                 new ApiError(
                         ErrorShape.QUEUE_NAME_EXISTS,
                         "A queue already exists with the same name and a different value for attribute " + detail);
-            case DELETED_RECENTLY ->
-                new ApiError(
-                        ErrorShape.QUEUE_DELETED_RECENTLY,
-                        "You must wait 60 seconds after deleting a queue before you can create another with the same"
-                                + " name.");
+            case DELETED_RECENTLY -> deletedRecently();
             case PURGE_IN_PROGRESS ->
                 new ApiError(
                         ErrorShape.PURGE_QUEUE_IN_PROGRESS,

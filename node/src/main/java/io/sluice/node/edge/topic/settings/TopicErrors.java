@@ -88,8 +88,8 @@ public final class TopicErrors {
                                 + (rejected.detail().isEmpty() ? "." : ", because " + rejected.detail() + "."));
             case ARCHIVE_MISSING -> invalid("ReplayPolicy: the topic has no ArchivePolicy");
             case RESOURCE_BUSY ->
-                invalid(
-                        "ArchivePolicy Reason: a replay still reads the archive; wait for it, or clear its ReplayPolicy");
+                invalid("ArchivePolicy Reason: a replay still reads the archive; wait for it, or clear its"
+                        + " ReplayPolicy");
             case TOO_MANY_REPLAYS ->
                 new ApiFailure(
                         ErrorShape.REPLAY_LIMIT_EXCEEDED,

@@ -2,6 +2,7 @@ package io.sluice.node.machine.queue.browse;
 
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.browse.DeadLetterCount;
 import io.sluice.node.model.queue.browse.Selection;
@@ -20,7 +21,7 @@ final class DeadLetterTally {
     private static final class Tally {
         private final String reason;
         private final String source;
-        private final List<Selection.Id> ids = new ArrayList<>();
+        private final List<MessageIdentity> ids = new ArrayList<>();
         private long count;
         private long firstMillis;
         private long lastMillis;
@@ -36,7 +37,7 @@ final class DeadLetterTally {
             firstMillis = firstMillis == 0 ? millis : Math.min(firstMillis, millis);
             lastMillis = Math.max(lastMillis, millis);
             if (ids.size() < IDS_MAX) {
-                ids.add(new Selection.Id(identity.queue(), identity.sequence()));
+                ids.add(new MessageIdentity(identity.queue(), identity.sequence()));
             }
         }
 

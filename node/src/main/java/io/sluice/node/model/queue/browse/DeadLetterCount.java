@@ -1,5 +1,6 @@
 package io.sluice.node.model.queue.browse;
 
+import io.sluice.node.model.queue.MessageIdentity;
 import java.util.List;
 
 /**
@@ -11,7 +12,7 @@ import java.util.List;
  * @param ids the first few message ids
  */
 public record DeadLetterCount(
-        String reason, String source, long count, long firstMillis, long lastMillis, List<Selection.Id> ids) {
+        String reason, String source, long count, long firstMillis, long lastMillis, List<MessageIdentity> ids) {
     public DeadLetterCount {
         ids = List.copyOf(ids);
     }

@@ -1,7 +1,7 @@
 package io.sluice.node.model.queue.browse;
 
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.RedriveId;
 import io.sluice.node.model.queue.RedriveSource;
@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param broughtBy if present, selects only messages that this redrive moved and that nobody has received since; the
  *     other criteria are ignored
  */
-public record Selection(List<String> reasons, List<String> sources, List<Id> ids, Optional<RedriveId> broughtBy) {
+public record Selection(
+        List<String> reasons, List<String> sources, List<MessageIdentity> ids, Optional<RedriveId> broughtBy) {
     /** Reason of a dead letter from a version that did not record one. */
     public static final String UNKNOWN = "unknown";
 
@@ -28,9 +29,6 @@ public record Selection(List<String> reasons, List<String> sources, List<Id> ids
         sources = List.copyOf(sources);
         ids = List.copyOf(ids);
     }
-
-    /** Identity of a message: the queue that it was sent to and its sequence there. */
-    public record Id(ResourceId queue, long sequence) {}
 
     /**
      * True if the message is selected.
@@ -45,7 +43,7 @@ public record Selection(List<String> reasons, List<String> sources, List<Id> ids
         return !identity.source().equals(MessageOrigin.NO_QUEUE)
                 && (reasons.isEmpty() || reasons.contains(reason(identity)))
                 && (sources.isEmpty() || sources.contains(identity.sourceName()))
-                && (ids.isEmpty() || ids.contains(new Id(identity.queue(), identity.sequence())));
+                && (ids.isEmpty() || ids.contains(new MessageIdentity(identity.queue(), identity.sequence())));
     }
 
     /** Why a message became a dead letter, as users see it. */
