@@ -63,7 +63,7 @@ final class GroupLeases {
         definition.ifPresent(found -> ShardPlan.stored(view, stream).stream()
                 .filter(shard -> shard.fromLayout() <= found.revision().layout())
                 .forEach(shard -> mapped.put(shard.index(), shard)));
-        stored(view, stream, group).forEach(lease -> stored.put(lease.shard(), lease));
+        StoredGroups.leases(view, stream, group).forEach(lease -> stored.put(lease.shard(), lease));
         leases.putAll(stored);
         this.cursorId =
                 stored.values().stream().mapToLong(ShardLease::cursorId).max().orElse(0);
@@ -76,16 +76,6 @@ final class GroupLeases {
         return view.get(StreamTables.GROUPS, new Keys.TextIn(stream, name))
                 .map(rule)
                 .orElse(new Reply.Rejected(RejectionCode.CONSUMER_GROUP_MISSING, name));
-    }
-
-    static List<ShardLease> stored(View view, ResourceId stream, ConsumerGroup group) {
-        List<ShardLease> all = new ArrayList<>();
-        view.scan(
-                StreamTables.LEASES,
-                new Keys.InLine(stream, group.id(), 0),
-                new Keys.InLine(stream, group.id(), -1L),
-                (key, lease) -> all.add(lease));
-        return all;
     }
 
     /** Does nothing if the shard has expired. */

@@ -52,7 +52,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                     .isPresent()) {
                 return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_EXISTS, command.group());
             }
-            if (GroupQueries.groups(tx, command.stream()).size() >= Limits.CONSUMER_GROUPS_MAX) {
+            if (StoredGroups.of(tx, command.stream()).size() >= Limits.CONSUMER_GROUPS_MAX) {
                 return limit("stream", Limits.CONSUMER_GROUPS_MAX, "consumer groups");
             }
             // Saving raises the version, which makes it a unique id.
@@ -90,7 +90,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                 .isPresent()) {
             return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_EXISTS, pipe.group());
         }
-        long lastId = GroupQueries.groups(tx, pipe.source()).stream()
+        long lastId = StoredGroups.of(tx, pipe.source()).stream()
                 .mapToLong(ConsumerGroup::id)
                 .max()
                 .orElse(0);
@@ -307,7 +307,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
 
     @Override
     public void drop(ResourceId resource, ApplyContext context) {
-        List<ConsumerGroup> groups = GroupQueries.groups(context.tx(), resource);
+        List<ConsumerGroup> groups = StoredGroups.of(context.tx(), resource);
         groups.forEach(group -> forget(resource, group, context));
         if (!groups.isEmpty()) {
             context.tx()

@@ -22,16 +22,6 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
     static final Keys.TextIn FIRST = new Keys.TextIn(Keys.OfResource.FIRST.resource(), "");
     static final Keys.TextIn END = new Keys.TextIn(Keys.OfResource.END.resource(), "");
 
-    static List<ConsumerGroup> groups(View view, ResourceId stream) {
-        List<ConsumerGroup> groups = new ArrayList<>();
-        view.scan(
-                StreamTables.GROUPS,
-                new Keys.TextIn(stream, ""),
-                new Keys.TextIn(new ResourceId(stream.value() + 1), ""),
-                (key, group) -> groups.add(group));
-        return groups;
-    }
-
     static List<Pipe> pipes(View view) {
         List<Pipe> pipes = new ArrayList<>();
         view.scan(StreamTables.PIPES, FIRST, END, (key, pipe) -> pipes.add(pipe));
@@ -59,15 +49,16 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
                                 group.id(),
                                 group.version(),
                                 group.member(query.member()).stream().toList()),
-                        GroupLeases.stored(view, query.stream(), group).stream()
+                        StoredGroups.leases(view, query.stream(), group).stream()
                                 .filter(lease -> lease.owner() == query.member())
                                 .toList()));
     }
 
     @Override
     public Reply listGroups(ConsumerQuery.ListGroups query, View view) {
-        return new ConsumerReply.Groups(
-                groups(view, query.stream()).stream().map(ConsumerGroup::name).toList());
+        return new ConsumerReply.Groups(StoredGroups.of(view, query.stream()).stream()
+                .map(ConsumerGroup::name)
+                .toList());
     }
 
     @Override

@@ -100,7 +100,7 @@ final class PipeResourceRules {
                 return versionChanged(resource);
             }
             List<Long> needed =
-                    GroupLeases.stored(
+                    StoredGroups.leases(
                                     tx,
                                     command.source(),
                                     tx.get(StreamTables.GROUPS, key).orElseThrow())

@@ -170,10 +170,10 @@ final class ShardPlan {
     /** When the first shard was closed that a pipe has not finished; the greatest value if there is none. */
     long firstClosedAheadOfPipes() {
         long millis = Long.MAX_VALUE;
-        for (ConsumerGroup group : GroupQueries.groups(tx, stream)) {
+        for (ConsumerGroup group : StoredGroups.of(tx, stream)) {
             if (group.name().startsWith(Pipe.GROUP_PREFIX)) {
                 Map<Integer, ShardPlacement> ahead = new TreeMap<>(shards);
-                GroupLeases.stored(tx, stream, group).stream()
+                StoredGroups.leases(tx, stream, group).stream()
                         .filter(lease -> lease.state() == LeaseState.DONE)
                         .forEach(lease -> ahead.remove(lease.shard()));
                 millis = ahead.values().stream()

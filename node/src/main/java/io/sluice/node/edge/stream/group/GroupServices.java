@@ -8,6 +8,8 @@ import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.edge.access.Action;
@@ -234,15 +236,22 @@ public record GroupServices(
                 shard -> iterators
                         .seek(call, map, shard, start)
                         .thenApply(found -> new ShardPosition(shard, found.number()))
-                        .thenCompose(found ->
-                                mayHaveExpired ? afterExpired(map, found) : CompletableFuture.completedFuture(found)));
+                        .thenCompose(found -> mayHaveExpired
+                                ? afterExpired(call, map, found)
+                                : CompletableFuture.completedFuture(found)));
     }
 
     /** A search also finds the expired records that are not removed yet. */
-    private CompletableFuture<ShardPosition> afterExpired(ShardMap map, ShardPosition from) {
-        return new RecordRanges(this, map.stream())
-                .lag(from)
-                .thenApply(left -> new ShardPosition(from.shard(), left.first()));
+    private CompletableFuture<ShardPosition> afterExpired(ApiCall call, ShardMap map, ShardPosition from) {
+        return lag(call, map, from).thenApply(left -> new ShardPosition(from.shard(), left.first()));
+    }
+
+    /** What a shard has from a position on, by the word of its leader. */
+    CompletableFuture<StreamReply.Lag> lag(ApiCall call, ShardMap map, ShardPosition from) {
+        StreamQuery query = new StreamQuery.Lag(map.stream().id(), from.shard(), from.next());
+        return routing.query(call, map.tabletOf(from.shard()), query)
+                .thenApply(reply -> StreamErrors.expect(
+                        StreamReply.Lag.class, reply, map.stream().name()));
     }
 
     /** Reads without waiting for records. Empty if the shard has expired. The caller must end the call. */

@@ -1,7 +1,6 @@
 package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
@@ -11,7 +10,6 @@ import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
@@ -74,13 +72,7 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
 
     public CompletableFuture<StreamReply.Lag> lag(ShardPosition from) {
         ApiCall call = services.step();
-        return mapWith(from.shard(), call)
-                .thenCompose(map -> services.routing()
-                        .query(
-                                call,
-                                map.tabletOf(from.shard()),
-                                new StreamQuery.Lag(stream.id(), from.shard(), from.next())))
-                .thenApply(reply -> StreamErrors.expect(StreamReply.Lag.class, reply, stream.name()));
+        return mapWith(from.shard(), call).thenCompose(map -> services.lag(call, map, from));
     }
 
     /** Number of a shard's first record that has not expired; the greatest value if the shard itself is gone. */
