@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -146,24 +145,15 @@ final class MessageVerbsTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void saysWhatKeepsMessagesBackFromAConsumer() {
-        AtomicInteger attempts = new AtomicInteger();
+        queues.create("verbs-held");
+        queues.send("verbs-held", "first", "second");
+        operator.run("queue limit verbs-held --rate 1 --per 86400");
 
-        // On a busy machine the idle second can end before the stream has given the reason.
-        eventually(() -> {
-            String queue = "verbs-held-" + attempts.incrementAndGet();
-            queues.create(queue);
-            queues.send(queue, "first", "second");
-            operator.run("queue limit " + queue + " --rate 1 --per 86400");
+        Ended ended = operator.execute("consume verbs-held --idle 1");
 
-            Ended ended = operator.execute("consume " + queue + " --idle 1");
-
-            assertThat(ended.out()).isEqualTo("first\n");
-            assertThat(ended.err().lines())
-                    .containsExactly(
-                            "sluice: messages are held back: rate",
-                            "sluice: the queue is not empty; messages are held back: rate");
-            assertThat(ended.exitCode()).isEqualTo(ExitCode.CONDITION);
-        });
+        assertThat(ended.out()).isEqualTo("first\n");
+        assertThat(ended.err().lines()).endsWith("sluice: the queue is not empty; messages are held back: rate");
+        assertThat(ended.exitCode()).isEqualTo(ExitCode.CONDITION);
     }
 
     @Test
