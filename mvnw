@@ -2,13 +2,13 @@
 # Runs the installed Maven after checking that it is new enough, and reports on the tests. It downloads nothing itself.
 set -euo pipefail
 
-readonly needed=3.8.7
+readonly needed=3.10.0
 
 explain() {
     echo "mvnw: $1" >&2
-    echo "Sluice builds with Maven $needed or newer on JDK 17 or newer." >&2
-    echo "Install it (Debian, Ubuntu: apt install maven openjdk-17-jdk; macOS: brew install maven)," >&2
-    echo "or point MAVEN_HOME at an unpacked Maven." >&2
+    echo "Sluice builds with Maven $needed or newer on JDK 25 or newer." >&2
+    echo "Install it (macOS: brew install maven)," >&2
+    echo "or unpack it from maven.apache.org and point MAVEN_HOME at it." >&2
     exit 127
 }
 

@@ -36,26 +36,24 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <!-- Engine and wire. The reason for each is in node/docs/contributing.md. -->
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- The code generator is released more slowly than the library; it stays within the same major. -->
-    <grpc.codegen.version>1.83.1</grpc.codegen.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <armeria.version>1.40.0</armeria.version>
-    <jackson.version>2.22.4</jackson.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <armeria.version>1.44.0</armeria.version>
+    <jackson.version>2.23.1</jackson.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <commons-text.version>1.15.0</commons-text.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <cel.version>0.14.0</cel.version>
+    <cel.version>0.15.0</cel.version>
     <jctools.version>4.0.7</jctools.version>
     <eventstream.version>1.0.1</eventstream.version>
     <angus.mail.version>2.0.5</angus.mail.version>
@@ -65,35 +63,35 @@
     <corretto.crypto.classifier>linux-x86_64</corretto.crypto.classifier>
     <guava.version>33.8.0-jre</guava.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <opentelemetry.version>1.60.1</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
 
     <!-- Tests. -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <greenmail.version>2.1.13</greenmail.version>
-    <awssdk.version>2.42.28</awssdk.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
-    <joda.time.version>2.15.1</joda.time.version>
-    <nimbus.jose.version>10.10</nimbus.jose.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <awssdk.version>2.59.7</awssdk.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <joda.time.version>2.15.2</joda.time.version>
+    <nimbus.jose.version>10.11.1</nimbus.jose.version>
     <parquet.version>1.18.2</parquet.version>
     <parquet.floor.version>2.3</parquet.floor.version>
     <tink.version>1.24.0</tink.version>
-    <rabbitmq.version>5.37.1</rabbitmq.version>
-    <nats.version>2.26.2</nats.version>
+    <rabbitmq.version>5.39.0</rabbitmq.version>
+    <nats.version>2.26.4</nats.version>
     <kafka.version>4.4.0</kafka.version>
     <sqs.jms.version>2.1.4</sqs.jms.version>
     <spring.cloud.aws.version>4.1.0</spring.cloud.aws.version>
 
-    <!-- Checks. 2.42.0 is the last Error Prone whose own bytecode runs on Java 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <!-- Checks. -->
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <buf.version>1.61.0</buf.version>
     <buf.classifier>linux-x86_64</buf.classifier>
-    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.sluice -XepOpt:NullAway:UnannotatedClasses=org.apache.ratis.server.raftlog.segmented.LogSegment -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF</errorprone.plugin>
+    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.sluice -XepOpt:NullAway:UnannotatedClasses=org.apache.ratis.server.raftlog.segmented.LogSegment -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone.plugin>
 
     <!-- The tests of `./mvnw verify`, as an expression of JUnit's tags. node/docs/contributing.md explains them. -->
     <test.suites>faults | chaos | operations | storage | tools | release | soak</test.suites>
@@ -104,10 +102,8 @@
     <!-- Whether the cluster tests start enough nodes to repay an archive of the node's classes. -->
     <test.class.archive>false</test.class.archive>
 
-    <!-- Set by the profiles below, for -Pci and for the JDK that runs the build. -->
+    <!-- Set by -Pci. -->
     <classes.prefix></classes.prefix>
-    <lint.newer.jdk></lint.newer.jdk>
-    <test.newer.jdk></test.newer.jdk>
     <test.heap>1g</test.heap>
     <!-- Most test code runs too briefly to repay the optimizing compiler, which would take half of the CPU.
          For thousands of seeds, give -Dtest.jvm= to get it back. -->
@@ -414,12 +410,12 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.52.0</version>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
@@ -429,12 +425,12 @@
       <dependency>
         <groupId>com.google.api.grpc</groupId>
         <artifactId>proto-google-common-protos</artifactId>
-        <version>2.64.1</version>
+        <version>2.85.0</version>
       </dependency>
       <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>
-        <version>1.18.3</version>
+        <version>1.18.18</version>
       </dependency>
 
       <dependency>
@@ -467,11 +463,11 @@
       <plugins>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.2</version>
+          <version>3.12.0</version>
           <configuration>
             <doclint>none</doclint>
             <skippedModules>sluice-proto</skippedModules>
@@ -487,7 +483,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showDeprecation>true</showDeprecation>
@@ -496,9 +492,9 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
-            <argLine>-Xmx${test.heap} ${test.jvm} ${test.pages} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
+            <argLine>-Xmx${test.heap} ${test.jvm} ${test.pages} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
@@ -512,7 +508,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <configuration>
             <forceCreation>true</forceCreation>
             <skipIfEmpty>true</skipIfEmpty>
@@ -520,38 +516,38 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -598,10 +594,10 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <dependencyConvergence/>
                     <requireUpperBoundDeps/>
@@ -672,7 +668,7 @@
                 <compilerArgs>
                   <!-- try: resources held for their scope; serial: nothing of ours is Java-serialized;
                        classfile and path: flaws in jars that are not ours. -->
-                  <arg>-Xlint:all,-processing,-try,-serial,-classfile,-path${lint.newer.jdk}</arg>
+                  <arg>-Xlint:all,-processing,-try,-serial,-classfile,-path,-this-escape</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -724,25 +720,6 @@
       <properties>
         <test.tags>any() | none()</test.tags>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-      </properties>
-    </profile>
-
-    <profile>
-      <id>jdk-21-or-newer</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <lint.newer.jdk>,-this-escape</lint.newer.jdk>
-      </properties>
-    </profile>
-    <profile>
-      <id>jdk-24-or-newer</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <test.newer.jdk>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.newer.jdk>
       </properties>
     </profile>
 

@@ -1,6 +1,6 @@
 # One Sluice node. Build the jars first (`./mvnw -Dquick -DskipTests package`), then from the repository's root:
 #   docker build -f deploy/Dockerfile -t sluice-node .
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 RUN apt-get update && apt-get install -y --no-install-recommends curl procps && rm -rf /var/lib/apt/lists/* \
     && groupadd --system --gid 10001 sluice \
     && useradd --system --uid 10001 --gid sluice --home-dir /var/lib/sluice sluice \

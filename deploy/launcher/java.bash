@@ -20,14 +20,14 @@ else
 fi
 
 if ! java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java"); then
-    echo "${0##*/}: no java on the PATH; Sluice needs Java 17 or newer" >&2
+    echo "${0##*/}: no java on the PATH; Sluice needs Java 25 or newer" >&2
     exit 1
 fi
 # The file saves the start of a JVM. On macOS, java is a stub without one.
 release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$(dirname "$(readlink -f "$java" 2>/dev/null)")/../release" 2>/dev/null ||
     "$java" -version 2>&1 | sed -n 's/^[^ ]* version "\([0-9]*\).*/\1/p') || true
-if ((${release:-0} < 17)); then
-    echo "${0##*/}: Sluice needs Java 17 or newer, but $java says: $("$java" -version 2>&1 | head -n 3)" >&2
+if ((${release:-0} < 25)); then
+    echo "${0##*/}: Sluice needs Java 25 or newer, but $java says: $("$java" -version 2>&1 | head -n 3)" >&2
     exit 1
 fi
 
@@ -41,8 +41,7 @@ cli_archive=$archives/client-classes-java$release.jsa
 aot_cache=$archives/node-java$release.aot
 
 node_options=
-jvm=(-Xlog:cds=off -Xlog:cds+dynamic=off)
-((release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+jvm=(-Xlog:cds=off -Xlog:cds+dynamic=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
 # Adds the lines of node.options to `jvm`, except those that match a pattern.
 add_node_options() {

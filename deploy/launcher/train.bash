@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154 # sluice-node reads this file, after java.bash
 # Loads a temporary cluster, whose first node then writes Java's ahead-of-time cache of classes and method profiles.
 
-if ((release < 25)) || ! command -v curl >/dev/null; then
-    echo "sluice-node: --train needs curl, and Java 25 or newer; this is Java $release" >&2
+if ! command -v curl >/dev/null; then
+    echo "sluice-node: --train needs curl" >&2
     exit 2
 fi
 mkdir -p "$archives"

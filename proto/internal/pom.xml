@@ -38,7 +38,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
         </configuration>
         <executions>
           <execution>
@@ -47,13 +47,13 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <binaryMavenPlugins>
-                <binaryMavenPlugin>
+              <plugins>
+                <plugin kind="binary-maven">
                   <groupId>io.grpc</groupId>
                   <artifactId>protoc-gen-grpc-java</artifactId>
-                  <version>${grpc.codegen.version}</version>
-                </binaryMavenPlugin>
-              </binaryMavenPlugins>
+                  <version>${grpc.version}</version>
+                </plugin>
+              </plugins>
             </configuration>
           </execution>
         </executions>

@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
-from typing import Generic, Self, TypeVar
+from typing import Self
 
 from google.protobuf.message import Message
 
@@ -15,9 +15,6 @@ from ._failover import pause_seconds
 from ._failures import FailedKeys, Flushes
 from ._fork import reset_after_fork
 
-Entry = TypeVar("Entry", bound=Message)
-Result = TypeVar("Result")
-
 _LANES = 4
 _BATCH_BYTES_MAX = 250_000
 _ENTRY_OVERHEAD_BYTES = 2_000
@@ -26,7 +23,7 @@ _DEADLINE_SPREAD_SECONDS = 1.0
 
 
 @dataclass(slots=True)
-class _Pending(Generic[Entry, Result]):
+class _Pending[Entry: Message, Result]:
     entry: Entry
     key: str
     size: int
@@ -38,7 +35,7 @@ class _Pending(Generic[Entry, Result]):
     result: Future[Result] = field(default_factory=Future)
 
 
-class Producer(ABC, Generic[Entry, Result]):
+class Producer[Entry: Message, Result](ABC):
     """Sends what has gathered while the last calls were in flight. Each key has one call at a time.
 
     Thread-safe. After a fork, the child begins with an empty buffer, and the parent sends what it had.

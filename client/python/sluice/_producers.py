@@ -1,6 +1,6 @@
 from collections.abc import Iterable, Mapping
 from concurrent.futures import Future
-from typing import TypedDict, TypeVar, Unpack
+from typing import TypedDict, Unpack
 
 from ._batching import Producer
 from ._errors import SluiceError
@@ -10,8 +10,6 @@ from .api.v1.queue_pb2 import SendMessageBatchRequest, SendMessageBatchRequestEn
 from .api.v1.stream_pb2 import PutRecordsRequest
 from .api.v1.stream_types_pb2 import PutRecordsRequestEntry, PutRecordsResultEntry
 from .api.v1.topic_pb2 import PublishBatchRequest, PublishBatchRequestEntry, PublishBatchResultEntry
-
-Stored = TypeVar("Stored", SendMessageBatchResultEntry, PublishBatchResultEntry)
 
 
 class _CommonFields(TypedDict, total=False):
@@ -43,7 +41,9 @@ def _require_text(body: object) -> None:
         raise TypeError(f"a message's body is a str, not {type(body).__name__}; serialize it, as with json.dumps")
 
 
-def _in_order(successful: Iterable[Stored], failed: Iterable[BatchResultErrorEntry]) -> list[Stored | SluiceError]:
+def _in_order[Stored: (SendMessageBatchResultEntry, PublishBatchResultEntry)](
+    successful: Iterable[Stored], failed: Iterable[BatchResultErrorEntry]
+) -> list[Stored | SluiceError]:
     by_id: dict[str, Stored | SluiceError] = {one.id: one for one in successful}
     by_id |= {one.id: SluiceError(one.code, one.message) for one in failed}
     return [by_id[str(index)] for index in range(len(by_id))]

@@ -4,15 +4,12 @@ import queue
 import threading
 import time
 from collections.abc import Callable, Iterator
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import grpc
 
 from ._errors import SluiceError, convert
 from ._failover import SILENCE_SECONDS, Failover
-
-Request = TypeVar("Request")
-Response = TypeVar("Response")
 
 _HEARTBEAT_SECONDS = 0.5
 _SILENCE_REMEMBERED_SECONDS = 600
@@ -37,7 +34,7 @@ class Patience:
         self._until = time.monotonic() + _SILENCE_REMEMBERED_SECONDS
 
 
-class Stream(Generic[Request, Response]):
+class Stream[Request, Response]:
     """One call to one node. A thread of its own gives `deliver` each response, and last the reason for the end."""
 
     def __init__(self, failover: Failover, first: Request, heartbeat: Request | None = None) -> None:

@@ -3,7 +3,7 @@ import queue
 import threading
 from collections.abc import Callable
 from functools import partial
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from ._client import Client
 from ._consumption import Consumption
@@ -13,14 +13,12 @@ from ._handling import Options
 from ._tracing import trace_of
 from .api.v1.queue_pb2 import Message
 
-AnyClient = TypeVar("AnyClient", bound="_HasFailover")
-
 
 class _HasFailover(Protocol):
     _failover: Failover
 
 
-class BaseWorker(Generic[AnyClient]):
+class BaseWorker[AnyClient: _HasFailover]:
     def __init__(
         self,
         client: AnyClient,

@@ -1,8 +1,10 @@
 import asyncio
-from typing import Generic, Self, Unpack
+from typing import Self, Unpack
+
+from google.protobuf.message import Message
 
 from .. import _producers as blocking
-from .._batching import Entry, Producer, Result
+from .._batching import Producer
 from .._producers import PublishFields, SendFields
 from ..api.v1.queue_pb2 import SendMessageBatchRequestEntry, SendMessageBatchResultEntry
 from ..api.v1.stream_types_pb2 import PutRecordsRequestEntry, PutRecordsResultEntry
@@ -10,7 +12,7 @@ from ..api.v1.topic_pb2 import PublishBatchRequestEntry, PublishBatchResultEntry
 from ._client import Client
 
 
-class _Producer(Generic[Entry, Result]):
+class _Producer[Entry: Message, Result]:
     """The messages of concurrent tasks share batches. Cancelling a task does not withdraw a buffered message."""
 
     def __init__(self, producer: Producer[Entry, Result]) -> None:
@@ -43,7 +45,7 @@ class _Producer(Generic[Entry, Result]):
         return result
 
 
-def _mark_retrieved(result: asyncio.Future[Result]) -> None:
+def _mark_retrieved[Result](result: asyncio.Future[Result]) -> None:
     """`flush` reports the failures of futures that nobody awaits."""
     if not result.cancelled():
         result.exception()

@@ -9,8 +9,8 @@ readonly target=$PWD/cluster-tests/target
     ../../cluster-tests/src/test/releases/released_api.py ../../deploy/examples/programs/python)
 npm run --silent --prefix client/typescript lint
 (cd deploy/examples && "$target/../src/test/node/node_modules/.bin/eslint" -c "$target/../src/test/node/eslint.config.js")
-(cd client/typescript && npx --no -- tsc --noEmit --strict --checkJs --skipLibCheck --target es2022 --module node16 \
-    "$target"/clients/{worker,pay,publish,monitor}.mjs)
+(cd client/typescript && npx --no -- tsc --ignoreConfig --noEmit --strict --checkJs --skipLibCheck --types node \
+    --target es2025 --module nodenext "$target"/clients/{worker,pay,publish,monitor}.mjs)
 for module in client/go deploy/examples/programs/go cluster-tests/src/test/{go,tools/paced-sender}; do
     diff <(gofmt -l "$module") /dev/null
     go vet -C "$module" ./...

@@ -6,8 +6,8 @@ cd "$(dirname "$0")"
 while read -r source name; do
     "$1" "node_modules/$source" "../../../../node/src/main/resources/console/vendor/$name"
 done <<END
-preact/dist/preact.module.js preact.js
-preact/hooks/dist/hooks.module.js preact-hooks.js
+preact/dist/preact.mjs preact.js
+preact/hooks/dist/hooks.mjs preact-hooks.js
 preact/LICENSE preact-license.txt
 htm/dist/htm.module.js htm.js
 htm/LICENSE htm-license.txt

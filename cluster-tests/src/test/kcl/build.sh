@@ -7,6 +7,6 @@ for worker in 1:LegacyWorker 2:SchedulerWorker 3:MeasuredWorker; do
     target=$PWD/../../../target/kcl/${worker%:*}
     rm -rf "$target"
     ../../../../mvnw -B -q -f "$PWD/pom.xml" -P "${worker%:*}" -DoutputDirectory="$target" \
-        org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies
+        org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies
     javac -proc:none -sourcepath . -cp "$target/*" -d "$target" "${worker#*:}.java"
 done

@@ -13,7 +13,7 @@
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>
-        <version>2.42.28</version>
+        <version>2.59.7</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -71,7 +71,7 @@
         <dependency>
           <groupId>software.amazon.kinesis</groupId>
           <artifactId>amazon-kinesis-client</artifactId>
-          <version>3.5.1</version>
+          <version>3.6.0</version>
           <exclusions>
             <exclusion>
               <groupId>software.amazon.glue</groupId>

@@ -6,18 +6,18 @@ set -euo pipefail
 cd "$(dirname "$0")"
 
 readonly target=$PWD/../../../target/tools
-readonly plugin=org.apache.maven.plugins:maven-dependency-plugin:3.9.0
+readonly plugin=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
 mkdir -p "$target"
 
 npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3 esbuild@0.28.2 \
     winston@3.19.0 winston-firehose@2.1.1
 
 if [[ $1 == tools ]]; then
-    python3 -m pip install --quiet --upgrade --target "$target/web" fastapi==0.170.4 gunicorn==27.0.1 uvicorn==0.58.0
+    python3 -m pip install --quiet --upgrade --target "$target/web" fastapi==0.171.0 gunicorn==27.0.1 uvicorn==0.59.1
     GOBIN=$target go install \
         github.com/aws/aws-lambda-runtime-interface-emulator/cmd/aws-lambda-rie@v0.0.0-20261030222936-bef5c4ba774d
     python3 -m pip install --quiet --upgrade --target "$target/lambda" awslambdaric==4.2.3 \
-        aws-lambda-powertools==3.42.2 pydantic==2.14.4
+        aws-lambda-powertools==3.42.3 pydantic==2.14.4
     npm install --silent --no-audit --no-fund --prefix "$target/cdk" aws-cdk-lib@2.280.0 constructs@10.8.1
     ../../../../mvnw -B -q -f "$PWD/elasticmq.xml" -DoutputDirectory="$target/elasticmq" "$plugin:copy-dependencies"
     exit

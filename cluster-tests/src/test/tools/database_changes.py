@@ -56,10 +56,9 @@ def start_database() -> None:
 
 def start_debezium() -> None:
     shutil.copytree(DEPLOY / "examples/debezium", "config")
-    java = next(Path("/usr/lib/jvm").glob("*-2[1-9]-*/bin/java"), "java")  # it needs Java 21
     class_path = f"{DEBEZIUM}/*:config:{DEBEZIUM}/lib/*"
     for sink in "kinesis", "sns":
-        start(java, "-XX:TieredStopAtLevel=1", "-cp", class_path, "io.debezium.server.Main", SINK=sink)
+        start("java", "-XX:TieredStopAtLevel=1", "-cp", class_path, "io.debezium.server.Main", SINK=sink)
     wait("Debezium", lambda: sql("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'") == "2")
 
 

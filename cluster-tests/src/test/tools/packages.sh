@@ -49,7 +49,7 @@ debian_package() {
     cp sluice_*.deb "$root/tmp/sluice.deb"
     # This root has Java, but not as a package.
     chroot "$root" dpkg --force-depends --install /tmp/sluice.deb
-    [[ -f $root/usr/share/doc/sluice/copyright && -f $root/opt/sluice/lib/node/classes-java17.jsa ]]
+    [[ -f $root/usr/share/doc/sluice/copyright && -f $root/opt/sluice/lib/node/classes-java25.jsa ]]
     container=(chroot --userspec=sluice:sluice "$root" env -i PATH=/usr/bin:/bin SLUICE_JVM_OPTS=-Xmx640m)
     "${container[@]}" sh -c "$(sed -n 's/^ExecStart=/exec /p' "$root/usr/lib/systemd/system/sluice-node.service")" >unit.log &
     await http://127.0.0.1:4566/readyz

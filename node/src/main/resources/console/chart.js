@@ -19,7 +19,7 @@ export const useHistory = (kind, name) => useLoad(() => call('Overview/GetHistor
 
 /**
  * @param {string} title
- * @param {ReturnType<useHistory>} history
+ * @param {ReturnType<typeof useHistory>} history
  * @param {Record<string, 'inPerSecond' | 'outPerSecond' | 'depth'>} lines by label
  */
 export function chart(title, history, lines) {

@@ -5,7 +5,7 @@ import { action } from '../forms.js';
 import { badge, buttons, card, empty, heading, link, loadBar, loaded, notice, table, time } from '../parts.js';
 import { href } from '../route.js';
 
-/** @typedef {import('../load.js').Loading<Awaited<ReturnType<readCluster>>>} ClusterState */
+/** @typedef {import('../load.js').Loading<Awaited<ReturnType<typeof readCluster>>>} ClusterState */
 
 /**
  * The HTTP addresses that were last seen.

@@ -90,6 +90,7 @@ public final class TraceContext {
             return scope::close;
         }
 
+        @SuppressWarnings("deprecation") // abstract in the application's older OpenTelemetry
         @Override
         public Iterable<String> keys(Map<String, String> fields) {
             return fields.keySet();

@@ -24,6 +24,7 @@ final class ConservationRule implements Rule {
         quiescent.forEach(count -> check(stories, count, report));
     }
 
+    @SuppressWarnings("ReferenceEquality") // two operations may be equal
     private static boolean isQuiescent(MessageTimelines stories, Count count) {
         Call read = count.call();
         return stories.operations().stream()

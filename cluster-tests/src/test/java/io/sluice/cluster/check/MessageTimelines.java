@@ -205,6 +205,7 @@ final class MessageTimelines {
     }
 
     /** The counters that say that the queue is empty, if nothing was called after them. */
+    @SuppressWarnings("ReferenceEquality") // two operations may be equal
     Optional<Count> drained() {
         if (counts.isEmpty()) {
             return Optional.empty();

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /**
  * Finds tablets in which a replica stays behind although the leader commits nothing new. This happens to a replica that
  * lost the end of its log after acknowledging it. The leader counts those entries as delivered, and resends them only
- * when the replica rejects a later entry (Ratis 3.3.0, {@code LogAppenderBase.getNextIndexForInconsistency}). Without
+ * when the replica rejects a later entry (Ratis 3.3.1, {@code LogAppenderBase.getNextIndexForInconsistency}). Without
  * traffic there is no later entry.
  */
 final class LaggingReplicas {

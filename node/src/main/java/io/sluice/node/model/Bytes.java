@@ -46,6 +46,7 @@ public final class Bytes {
     }
 
     /** Where this begins in other bytes; empty unless it is a slice of them. */
+    @SuppressWarnings("ReferenceEquality") // a slice shares its array
     public OptionalInt offsetIn(Bytes whole) {
         return array == whole.array && offset >= whole.offset && offset + size <= whole.offset + whole.size
                 ? OptionalInt.of(offset - whole.offset)

@@ -118,7 +118,7 @@ final class LeadershipTransfer {
     /**
      * Appends an entry that changes nothing. A leader learns a follower's position only from entries that it sends, and
      * it sends none to a follower that returned and lacks nothing. Without this entry an idle tablet could never be
-     * transferred to that follower (Ratis 3.3.0: heartbeats leave {@code FollowerInfo.getMatchIndex} at -1). The
+     * transferred to that follower (Ratis 3.3.1: heartbeats leave {@code FollowerInfo.getMatchIndex} at -1). The
      * transfer goes on even if the entry is refused.
      */
     private CompletableFuture<Boolean> pass() {

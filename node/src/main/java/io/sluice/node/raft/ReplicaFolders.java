@@ -52,6 +52,8 @@ final class ReplicaFolders {
             Path log = Files.createDirectories(folder.resolve(LOG));
             restoreVote(config, tablet);
             VoteRecord.repair(log);
+            VotersRecord.discardIfUnreadable(log);
+            VotersRecord.discardFirstMembers(log);
             List<PeerId> voters = placed.find(tablet).orElse(peers.voters());
             // A joining replica learns its voters from the leader, and must not count itself among them before.
             if (voters.contains(peers.self())) {

@@ -11,6 +11,7 @@ import io.sluice.node.raft.log.StoredLog;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.VotersRecord;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ public final class ReplicaLifecycle {
         RaftPeers peers = config.peers().get();
         try {
             ReplicaFolders.restoreVote(config, tablet);
+            VotersRecord.discardFirstMembers(folder(tablet).resolve(ReplicaFolders.LOG));
             List<PeerId> voters =
                     members.stream().map(node -> peers.find(node).orElseThrow()).toList();
             // Without formatting, which fails if an interrupted attempt has left its folder.

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and changes the voters of one tablet. Ratis brings a new replica up to date before it lets it vote, and then
  * changes the voters by joint consensus.
  *
- * <p>Only one voter changes at a time. In Ratis 3.3.0 a leader that is elected during a change leaves the joint
+ * <p>Only one voter changes at a time. In Ratis 3.3.1 a leader that is elected during a change leaves the joint
  * configuration at once, even if it is not committed. That is safe only if every old majority overlaps every new one.
  */
 final class Voters {

@@ -5,7 +5,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Replaces the class of Ratis 3.3.0, which forgets a signal that comes while no thread waits. Its users check for work
+ * Replaces the class of Ratis 3.3.1, which forgets a signal that comes while no thread waits. Its users check for work
  * and then wait, so a commit in between is applied 100 ms late, and an entry is sent with the next heartbeat. Here the
  * signal is kept for the next wait. Ratis has one waiting thread for each instance.
  */

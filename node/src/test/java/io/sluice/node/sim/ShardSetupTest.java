@@ -37,6 +37,7 @@ final class ShardSetupTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // two runs of the same setup race
     void twoNodesMayCompleteItAtOnce() {
         assertThat(router.known(NAME)).isEmpty();
 

@@ -56,6 +56,8 @@ final class SimulatedHandler {
     int openMax;
 
     private final Set<String> ids = new HashSet<>();
+
+    @SuppressWarnings("UndefinedEquals") // each request is its own future
     private final Map<CompletableFuture<HttpResult>, SimulatedProcess> open = new HashMap<>();
 
     /** What it does with every call. */

@@ -88,6 +88,7 @@ final class MessagePlan {
         return plan;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a model has each shape once
     private static Part part(Shape.Member member, FieldDescriptor field, Plans plans) {
         Shape element = member.shape();
         FieldDescriptor target = field;

@@ -16,6 +16,7 @@ public final class ShardWatch {
     private record Key(ResourceId stream, int shard) {}
 
     /** Completes with the next change of any of them, or after a time. A reader that stops waiting completes it. */
+    @SuppressWarnings("UndefinedEquals") // each waiter is its own future
     public synchronized CompletableFuture<Void> nextChange(ResourceId stream, List<Integer> shards, long millisMax) {
         List<Key> keys = shards.stream().map(shard -> new Key(stream, shard)).toList();
         CompletableFuture<Void> change = new CompletableFuture<>();

@@ -18,7 +18,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
 /**
  * Decides when this node's replicas may ask for votes. A candidate whose requests all fail returns to follower.
  *
- * <p>Ratis 3.3.0 runs a candidate on a thread that raises the term, stores the vote and takes the lead without the
+ * <p>Ratis 3.3.1 runs a candidate on a thread that raises the term, stores the vote and takes the lead without the
  * replica's lock. If a request deposed the candidate meanwhile, that thread could overwrite a later vote on disk, or
  * lead a term that it has not won. So no request deposes a candidate: it waits until the candidate's own thread has
  * ended the election, or {@link Elections#endFailedCandidacy} has found that thread gone. Thread-safe.

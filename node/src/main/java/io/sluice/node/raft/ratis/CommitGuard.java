@@ -5,7 +5,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * Lets a follower commit only what a request proves to be in the leader's log. If the request names no previous entry,
- * Ratis 3.3.0 takes that to be entry 0. So it commits one entry too many, which the leader can then never replace.
+ * Ratis 3.3.1 takes that to be entry 0. So it commits one entry too many, which the leader can then never replace.
  */
 public final class CommitGuard {
     private CommitGuard() {}

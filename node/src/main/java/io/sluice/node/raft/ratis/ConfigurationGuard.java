@@ -12,7 +12,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Keeps a follower's voters those of the last change in its log. Ratis 3.3.0 forgets every configuration from the
+ * Keeps a follower's voters those of the last change in its log. Ratis 3.3.1 forgets every configuration from the
  * first index of a request on, even if the log keeps those entries. Once elected, such a replica would bring the former
  * voters back. Entries and snapshot requests must reach a replica one at a time.
  */

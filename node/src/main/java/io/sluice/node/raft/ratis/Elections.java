@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a running majority elect a leader during and after a change of voters. In Raft a replica votes by term and log
- * alone, and the candidate counts by its own configuration. Ratis 3.3.0 also requires that the voter's configuration
+ * alone, and the candidate counts by its own configuration. Ratis 3.3.1 also requires that the voter's configuration
  * has both of them, which is not so if it missed a change, or is joining or leaving. This class casts those votes.
  * Thread-safe.
  */

@@ -8,7 +8,7 @@ import org.apache.ratis.server.RaftServer;
 /**
  * Ratis's record of a running leadership transfer. The leader refuses all writes while it exists.
  *
- * <p>If a transfer fails at once, as when the follower has just died, Ratis 3.3.0 reports the failure but keeps the
+ * <p>If a transfer fails at once, as when the follower has just died, Ratis 3.3.1 reports the failure but keeps the
  * record and sets no timeout ({@code TransferLeadership.start}). Only an election would remove it, and the leader's
  * heartbeats prevent one.
  */

@@ -14,7 +14,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Settings of Ratis, each with its reason. Never enable {@code log.async-flush} (3.3.0 ignores a failed fsync) or
+ * Settings of Ratis, each with its reason. Never enable {@code log.async-flush} (3.3.1 ignores a failed fsync) or
  * {@code log.unsafe-flush}: both report entries as durable that are not.
  */
 public final class RaftSettings {

@@ -6,7 +6,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** Corrects responses of Ratis 3.3.0 before they leave this node. */
+/** Corrects responses of Ratis 3.3.1 before they leave this node. */
 public final class ResponseFilter {
     private ResponseFilter() {}
 

@@ -4,7 +4,7 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.server.DivisionInfo;
 
 /**
- * Reads a replica's role on any thread. Ratis 3.3.0 throws if a leader learns of a newer term during that read. The
+ * Reads a replica's role on any thread. Ratis 3.3.1 throws if a leader learns of a newer term during that read. The
  * replica's lock would prevent that, but it is held during writes to the disk, which a watchdog must not wait for.
  */
 public final class RoleInfo {

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in which a replica stores its term and vote. When the disk is full, Ratis 3.3.0 replaces it by an empty file
+ * The file in which a replica stores its term and vote. When the disk is full, Ratis 3.3.1 replaces it by an empty file
  * ({@code RaftStorageMetadataFileImpl.atomicWrite} renames what it could not write), and then no replica of the node
  * can start. A replica that has lost its vote may only vote in a term in which it cannot have voted. So it moves to a
  * term far beyond all earlier ones. This makes the leader step down once, and the next term is above that one.

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in which a replica stores the members of its group. Ratis 3.3.0 writes it only when the first leader's entry
+ * The file in which a replica stores the members of its group. Ratis 3.3.1 writes it only when the first leader's entry
  * is applied, and replaces it by an empty file when the disk is full. A replica that has neither this file nor such an
  * entry in its log knows no members and never elects a leader, not even itself.
  */
@@ -30,8 +30,24 @@ public final class VotersRecord {
 
     private static final Logger LOG = LoggerFactory.getLogger(VotersRecord.class);
     public static final String FILE = "raft-meta.conf";
+    private static final String FIRST_MEMBERS = "raft-meta.bootstrap";
 
     private VotersRecord() {}
+
+    /** Deletes the record if it cannot be read, because Ratis would not open the replica. */
+    public static void discardIfUnreadable(Path replica) throws IOException {
+        if (read(replica.resolve(FILE)).isEmpty()) {
+            Files.deleteIfExists(replica.resolve(FILE));
+        }
+    }
+
+    /**
+     * Deletes the members that Ratis stored when the replica was created. It opens no replica if they differ from
+     * today's, or if a full disk has left their file empty.
+     */
+    public static void discardFirstMembers(Path replica) throws IOException {
+        Files.deleteIfExists(replica.resolve(FIRST_MEMBERS));
+    }
 
     /**
      * Rewrites the record if it cannot be read.

@@ -1,8 +1,6 @@
 package io.sluice.node.worker.topic;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -18,7 +16,7 @@ record RsaSigner(Provider provider, PrivateKey key) {
     /** Uses Amazon Corretto's native code, or the JDK where that does not load. */
     static RsaSigner fastest(PrivateKey key) throws GeneralSecurityException {
         try {
-            return of(KeyFactory.getInstance("RSA", Corretto.PROVIDER), key);
+            return of(KeyFactory.getInstance("RSA", AmazonCorrettoCryptoProvider.INSTANCE), key);
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
             LOG.info("signing envelopes with the JDK, which is slower than native code reason={}", e.toString());
             return of(KeyFactory.getInstance("RSA"), key);
@@ -35,25 +33,5 @@ record RsaSigner(Provider provider, PrivateKey key) {
         signature.initSign(key);
         signature.update(text);
         return signature.sign();
-    }
-
-    /**
-     * The provider has a class loader of its own. Its jar is signed, and JDK 17 crashes while it writes an archive of
-     * classes if the application's class loader holds lambdas from such a jar.
-     */
-    private static final class Corretto {
-        static final Provider PROVIDER = load();
-
-        private static Provider load() {
-            Class<?> type = AmazonCorrettoCryptoProvider.class;
-            URL[] jar = {type.getProtectionDomain().getCodeSource().getLocation()};
-            ClassLoader loader = new URLClassLoader(jar, ClassLoader.getPlatformClassLoader());
-            try {
-                return (Provider)
-                        loader.loadClass(type.getName()).getField("INSTANCE").get(null);
-            } catch (ReflectiveOperationException e) {
-                throw new LinkageError("cannot load " + type.getName(), e);
-            }
-        }
     }
 }

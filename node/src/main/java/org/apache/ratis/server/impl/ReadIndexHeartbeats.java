@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Holds each read of a leader until a majority has accepted a request that was sent after the read began. A follower is
  * asked for one confirmation at a time, so reads share heartbeats, and none pile up for a slow follower.
  *
- * <p>Replaces the class of Ratis 3.3.0, which confirms each commit index only once. A deposed leader's commit index
+ * <p>Replaces the class of Ratis 3.3.1, which confirms each commit index only once. A deposed leader's commit index
  * stands still, so it would answer with stale data. The names and signatures are those that Ratis calls.
  */
 final class ReadIndexHeartbeats {

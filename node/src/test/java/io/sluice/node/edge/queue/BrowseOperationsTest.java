@@ -138,6 +138,7 @@ final class BrowseOperationsTest {
     }
 
     @Test
+    @SuppressWarnings("AvoidValueSetter") // the number is what the error names
     void refusesWhatIsOutOfBounds() {
         bad(
                 () -> browse(request -> request.setMaxResults(0)),

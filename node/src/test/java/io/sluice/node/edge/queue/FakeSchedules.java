@@ -58,7 +58,7 @@ final class FakeSchedules {
         }
         QueueQuery.ListSchedules list = (QueueQuery.ListSchedules) query;
         List<ScheduleEntry> later = entries.values().stream()
-                .sorted(Comparator.comparing(ScheduleEntry::dueMillis).thenComparing(ScheduleEntry::number))
+                .sorted(Comparator.comparingLong(ScheduleEntry::dueMillis).thenComparingLong(ScheduleEntry::number))
                 .filter(entry -> entry.dueMillis() > list.afterMillis()
                         || (entry.dueMillis() == list.afterMillis() && entry.number() > list.afterNumber()))
                 .toList();

@@ -18,6 +18,7 @@ final class Relay implements AutoCloseable {
     private final List<Forwarded> connections = new CopyOnWriteArrayList<>();
     private volatile int targetPort;
 
+    @SuppressWarnings("ReferenceEquality") // tells the two sockets apart
     static final class Forwarded {
         private final Socket caller;
         private final Socket callee;

@@ -43,12 +43,30 @@ class InterruptedCreationTest {
     }
 
     @Test
+    void aJoiningReplicaOpensWithEmptyFilesOfMembers() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder)) {
+            Path log = Files.createDirectories(group(cluster, THIRD).resolve("current"));
+            Files.createFile(log.resolve(VotersRecord.FILE));
+            Files.createFile(log.resolve("raft-meta.bootstrap"));
+            Files.writeString(cluster.directory(THIRD).resolve(TestCluster.TABLET + ".voters"), "n1\nn2\n");
+
+            cluster.start(THIRD, LIMITS);
+
+            assertThat(cluster.host(THIRD).lifecycle().exists(TestCluster.TABLET))
+                    .isTrue();
+            assertThat(cluster.host(THIRD).lifecycle().damaged()).isEmpty();
+            assertThat(cluster.fatal).isEmpty();
+        }
+    }
+
+    @Test
     void aReplicaIsMadeWhereAnEarlierAttemptLeftItsFolder() throws Exception {
         try (TestCluster cluster = new TestCluster(folder)) {
             for (NodeId node : cluster.peers.keySet()) {
                 cluster.start(node, LIMITS);
             }
-            Files.createDirectories(group(cluster, FIRST).resolve("current"));
+            Path log = Files.createDirectories(group(cluster, FIRST).resolve("current"));
+            Files.createFile(log.resolve("raft-meta.bootstrap"));
 
             for (NodeId node : cluster.peers.keySet()) {
                 cluster.host(node)

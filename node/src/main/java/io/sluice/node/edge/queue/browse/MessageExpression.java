@@ -67,9 +67,9 @@ final class MessageExpression {
             .setResultType(SimpleType.BOOL)
             .build();
 
-    /** The interpreter. Tests verify that it enforces the limits above. */
+    /** Tests verify that it enforces the limits above. */
     private static final CelRuntime RUNTIME =
-            CelRuntimeFactory.legacyCelRuntimeBuilder().setOptions(BOUNDS).build();
+            CelRuntimeFactory.plannerRuntimeBuilder().setOptions(BOUNDS).build();
 
     private final CelRuntime.Program program;
 

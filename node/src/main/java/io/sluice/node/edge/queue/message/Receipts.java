@@ -105,7 +105,7 @@ public final class Receipts {
 
     /** MAC of the queue's id and the handle's content. */
     private byte[] mac(ResourceId queue, byte[] handle) {
-        int slot = (int) Thread.currentThread().getId() & (IDLE_MACS_MAX - 1);
+        int slot = (int) Thread.currentThread().threadId() & (IDLE_MACS_MAX - 1);
         Mac mac = borrow(slot);
         byte[] number = new byte[Long.BYTES];
         ByteBuffer.wrap(number).putLong(queue.value());

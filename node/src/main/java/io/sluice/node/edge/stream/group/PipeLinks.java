@@ -7,7 +7,6 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.PipeLink;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,7 +30,7 @@ final class PipeLinks {
         StreamErrors.require(
                 Names.isFifo(address.group(2)) == Names.isFifo(local.name()),
                 "The two queues of a link are both FIFO or both standard.");
-        long secondsMax = pulls ? TimeUnit.MILLISECONDS.toSeconds(Limits.KEY_WINDOW_MILLIS_MAX) : 0;
+        long secondsMax = pulls ? Limits.KEY_WINDOW_MILLIS_MAX / 1000 : 0;
         StreamErrors.require(
                 given.getKeyWindowSeconds() >= 0 && given.getKeyWindowSeconds() <= secondsMax,
                 pulls
