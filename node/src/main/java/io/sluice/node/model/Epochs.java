@@ -43,15 +43,15 @@ public record Epochs(List<Start> epochs) {
         return millis / EPOCH_MILLIS;
     }
 
-    /** Where a reader goes on that has come to a number in an epoch. It has not seen what was put in later ones. */
-    public long resumeFromEpoch(long epoch, long number) {
-        return resumeFrom((epoch + 1) * EPOCH_MILLIS - 1, Long.MAX_VALUE, number);
+    /** The epoch of new records. */
+    public long current() {
+        return at(Long.MAX_VALUE);
     }
 
-    /** The same for a position that was taken at a time. A restore that seems to be in the future does not count. */
-    public long resumeFrom(long takenMillis, long nowMillis, long number) {
+    /** Where a reader goes on that has come to a number in an epoch. It has not seen what was put in later ones. */
+    public long resumeFromEpoch(long epoch, long number) {
         return epochs.stream()
-                .filter(start -> start.millis > takenMillis && start.millis <= nowMillis)
+                .filter(start -> start.millis / EPOCH_MILLIS > epoch)
                 .mapToLong(Start::number)
                 .reduce(number, Math::min);
     }

@@ -77,6 +77,20 @@ final class RestoredStreamTest {
     }
 
     @Test
+    void anIteratorThatTheOriginalGaveAfterTheRestoreSkipsNothing() {
+        restored.restoreAfter(MINUTE);
+        original.pass(MINUTE.multipliedBy(2));
+        String iterator = original.after(original.put("lost"), "AT").getNextShardIterator();
+        restored.pass(MINUTE.multipliedBy(2));
+        String number = restored.put("a");
+
+        GetRecordsResponse first = restored.read(iterator);
+
+        assertThat(numbersOf(first)).containsExactly(number);
+        assertThatThrownBy(() -> original.read(first.getNextShardIterator())).hasMessageContaining("restored later");
+    }
+
+    @Test
     void twoRestoresOfOneBackupShareNoNumber() {
         original.restoreAfter(MINUTE);
         String earlier = original.put("a");

@@ -257,7 +257,7 @@ public record GroupServices(
     /** Reads without waiting for records. Empty if the shard has expired. The caller must end the call. */
     CompletableFuture<Optional<GetRecordsResponse>> read(
             ApiCall call, LocatedResource stream, ShardPosition from, int countMax) {
-        ShardIterator start = new ShardIterator(stream.name(), stream.id(), from.shard(), from.next(), 0);
+        ShardIterator start = new ShardIterator(stream.name(), stream.id(), from.shard(), from.next(), 0, 0);
         return routing.maps()
                 .get(stream, call.deadlineNanos())
                 .thenCompose(map -> routing.maps().having(map, from.shard(), call.deadlineNanos()))

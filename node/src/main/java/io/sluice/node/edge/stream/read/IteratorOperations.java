@@ -128,7 +128,13 @@ public final class IteratorOperations {
         long number = request.getStartingSequenceNumber().isEmpty()
                 ? position.number()
                 : bySequenceNumber(request, stream, shard, map.epochs(shard), position.number());
-        return new ShardIterator(stream.name(), stream.id(), shard, number, clockMillis.getAsLong());
+        return new ShardIterator(
+                stream.name(),
+                stream.id(),
+                shard,
+                number,
+                clockMillis.getAsLong(),
+                map.epochs(shard).current());
     }
 
     private static long bySequenceNumber(
@@ -145,7 +151,7 @@ public final class IteratorOperations {
                 given.stream().equals(stream.id()), invalid + " because it did not come from this stream.");
         long epoch = SequenceNumber.epochOf(text);
         StreamErrors.require(
-                epoch <= epochs.at(SequenceNumber.END),
+                epoch <= epochs.current(),
                 invalid + " because it comes from a cluster that was restored later than this one.");
         long number = epochs.resumeFromEpoch(
                 epoch,

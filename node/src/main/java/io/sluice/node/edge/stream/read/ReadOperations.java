@@ -94,7 +94,7 @@ public final class ReadOperations {
         }
         int limit = StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX);
         List<RecordPage> pages = iterators.stream()
-                .map(iterator -> iterator.resumed(map.epochs(iterator.shard()), clockMillis.getAsLong()))
+                .map(iterator -> iterator.resumed(map.epochs(iterator.shard())))
                 .map(iterator -> new RecordPage(
                         iterator,
                         limit,

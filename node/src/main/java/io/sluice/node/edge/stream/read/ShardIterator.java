@@ -20,12 +20,14 @@ import java.util.zip.CRC32C;
 /**
  * A position in a shard that any node can continue. It grants no access: each read is authorized for the stream that it
  * names. A checksum detects damage.
+ *
+ * @param epoch the {@linkplain Epochs#current current one} of the shard in the cluster that has issued it
  */
-public record ShardIterator(ResourceName stream, ResourceId id, int shard, long number, long issuedMillis) {
+public record ShardIterator(ResourceName stream, ResourceId id, int shard, long number, long issuedMillis, long epoch) {
     private static final long VALID_MILLIS = 300_000;
     private static final int CHARS_MAX = 256;
-    private static final Pattern CONTENT =
-            Pattern.compile("(\\d{12}) ([\\w.-]{1,128}) (\\d{1,18}) (\\d{1,9}) (\\d{1,18}) (\\d{1,15}) \\d+");
+    private static final Pattern CONTENT = Pattern.compile(
+            "(\\d{12}) ([\\w.-]{1,128}) (\\d{1,18}) (\\d{1,9}) (\\d{1,18}) (\\d{1,15})(?: (\\d{1,9}))? \\d+");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "EEE MMM dd HH:mm:ss 'UTC' uuuu", Locale.US)
             .withZone(ZoneOffset.UTC);
@@ -44,7 +46,8 @@ public record ShardIterator(ResourceName stream, ResourceId id, int shard, long 
                 new ResourceId(Long.parseLong(parts.group(3))),
                 Integer.parseInt(parts.group(4)),
                 Long.parseLong(parts.group(5)),
-                Long.parseLong(parts.group(6)));
+                Long.parseLong(parts.group(6)),
+                parts.group(7) == null ? 0 : Long.parseLong(parts.group(7)));
         if (!iterator.text().equals(text)) {
             throw invalid;
         }
@@ -53,7 +56,7 @@ public record ShardIterator(ResourceName stream, ResourceId id, int shard, long 
 
     String text() {
         String content = stream.account() + " " + stream.name() + " " + id.value() + " " + shard + " " + number + " "
-                + issuedMillis;
+                + issuedMillis + (epoch == 0 ? "" : " " + epoch);
         CRC32C checksum = new CRC32C();
         checksum.update(content.getBytes(StandardCharsets.UTF_8));
         return PageTokens.of(content + " " + checksum.getValue());
@@ -61,12 +64,15 @@ public record ShardIterator(ResourceName stream, ResourceId id, int shard, long 
 
     /** Always differs from this one, as on AWS. */
     ShardIterator at(long next, long nowMillis) {
-        return new ShardIterator(stream, id, shard, next, nowMillis == issuedMillis ? nowMillis + 1 : nowMillis);
+        return new ShardIterator(stream, id, shard, next, nowMillis == issuedMillis ? nowMillis + 1 : nowMillis, epoch);
     }
 
-    /** One from before a restore may be beyond the restore point, and must not skip what was put since. */
-    ShardIterator resumed(Epochs ofShard, long nowMillis) {
-        return new ShardIterator(stream, id, shard, ofShard.resumeFrom(issuedMillis, nowMillis, number), issuedMillis);
+    /** One from the original of a restore may be beyond the restore point, and must not skip what was put here. */
+    ShardIterator resumed(Epochs ofShard) {
+        long current = ofShard.current();
+        StreamErrors.require(
+                epoch <= current, "The ShardIterator comes from a cluster that was restored later than this one.");
+        return new ShardIterator(stream, id, shard, ofShard.resumeFromEpoch(epoch, number), issuedMillis, current);
     }
 
     void requireValid(long nowMillis) {

@@ -38,7 +38,12 @@ final class PositionsTest {
     void anIteratorSurvivesItsTextButNoDamage() {
         for (int i = 0; i < 2_000; i++) {
             ShardIterator iterator = new ShardIterator(
-                    STREAM, new ResourceId(large()), random.nextInt(1_000), large(), 1_700_000_000_000L);
+                    STREAM,
+                    new ResourceId(large()),
+                    random.nextInt(1_000),
+                    large(),
+                    1_700_000_000_000L,
+                    random.nextInt(2) * 180_000_000L);
             char[] damaged = iterator.text().toCharArray();
             int at = random.nextInt(damaged.length);
             damaged[at] = damaged[at] == 'A' ? 'B' : 'A';
@@ -50,7 +55,7 @@ final class PositionsTest {
 
     @Test
     void anIteratorLastsFiveMinutes() {
-        ShardIterator iterator = new ShardIterator(STREAM, new ResourceId(1), 0, 1, 0);
+        ShardIterator iterator = new ShardIterator(STREAM, new ResourceId(1), 0, 1, 0, 0);
         iterator.requireValid(300_000);
         assertThatThrownBy(() -> iterator.requireValid(300_001))
                 .hasMessageContaining("created at time Thu Jan 01 00:00:00 UTC 1970");

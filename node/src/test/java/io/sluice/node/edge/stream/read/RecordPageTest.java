@@ -84,7 +84,7 @@ final class RecordPageTest {
     /** A replica answers with two batches at a time. */
     private GetRecordsResponse read(long from, int limit, int bytesMax, boolean packed) {
         RecordPage page = new RecordPage(
-                new ShardIterator(NAME, STREAM, 2, from, 0),
+                new ShardIterator(NAME, STREAM, 2, from, 0, 0),
                 limit,
                 millis -> "",
                 Epochs.NONE,
