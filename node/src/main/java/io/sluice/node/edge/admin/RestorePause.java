@@ -12,7 +12,6 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
-import io.sluice.node.machine.assembly.TabletCuts;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
@@ -48,9 +47,7 @@ public record RestorePause(Router router, Tablets tablets) {
 
     private static List<Pipe> paused(Reply pipes) {
         return pipes instanceof ConsumerReply.Pipes all
-                ? all.pipes().stream()
-                        .filter(pipe -> pipe.paused() && pipe.lastError().equals(TabletCuts.PAUSE_REASON))
-                        .toList()
+                ? all.pipes().stream().filter(Pipe::isPausedByRestore).toList()
                 : List.of();
     }
 

@@ -70,9 +70,6 @@ public final class TabletCuts {
             TopicTables.STATES,
             StreamTables.HOSTED);
 
-    /** The last error of a pipe that a restore has paused, and no user. */
-    public static final String PAUSE_REASON = "paused by a restore";
-
     private static final Keys.Only ONLY = new Keys.Only();
 
     /** Ids that are skipped, because the old cluster may have given them out after the cut. */
@@ -241,8 +238,8 @@ public final class TabletCuts {
                 new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
             get(catalog(), StreamTables.PIPES, key)
                     .filter(pipe -> pipe.leavesCluster() && !pipe.paused())
-                    .ifPresent(pipe ->
-                            catalog().write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, PAUSE_REASON))));
+                    .ifPresent(pipe -> catalog()
+                            .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, Pipe.RESTORED))));
         }
     }
 

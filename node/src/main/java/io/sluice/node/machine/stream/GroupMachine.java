@@ -136,12 +136,15 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                         () -> changePipe(key, pipe -> pipe.withSettingsOf(wanted, command.replacesSecret()), context));
     }
 
+    /** Whoever pauses a pipe after a restore takes that pause over, so the end of the restore leaves it. */
     @Override
     public Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
         return FilterRules.refusal(command, context)
                 .orElseGet(() -> changePipe(
                         new Keys.TextIn(command.source(), command.group()),
-                        pipe -> pipe.withState(command.paused(), command.paused() ? pipe.lastError() : ""),
+                        pipe -> pipe.withState(
+                                command.paused(),
+                                command.paused() && !pipe.isPausedByRestore() ? pipe.lastError() : ""),
                         context));
     }
 
@@ -155,7 +158,9 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         if (report.endedStep() != 0) {
             return pipe.afterEndAt(report.endedStep());
         }
-        return pipe.isPausedAfterEnds() ? pipe : pipe.withState(pipe.paused(), report.error());
+        return pipe.isPausedAfterEnds() || pipe.isPausedByRestore()
+                ? pipe
+                : pipe.withState(pipe.paused(), report.error());
     }
 
     private static Reply changePipe(Keys.TextIn key, UnaryOperator<Pipe> change, ApplyContext context) {

@@ -44,6 +44,9 @@ public record Pipe(
     public static final String HAS_RIVAL = "paused, because a filter would delete messages that another pipe of this"
             + " queue should get; give each pipe a queue of its own, or remove the filters, and then resume it";
 
+    /** The last error of a pipe that waits for the end of a restore. The rules compare it. */
+    public static final String RESTORED = "paused by a restore";
+
     private static final int ENDED_STEPS_MAX = 16;
 
     /** The rules compare it, so a change takes a new format. */
@@ -235,7 +238,12 @@ public record Pipe(
         return paused && lastError.equals(ENDED_TWICE);
     }
 
-    /** Whether the cluster has paused it, and no user. */
+    /** Whether a restore has paused it, and no user. */
+    public boolean isPausedByRestore() {
+        return paused && lastError.equals(RESTORED);
+    }
+
+    /** Whether a fault has paused it, and no user. */
     public boolean isHalted() {
         return isPausedAfterEnds() || (paused && lastError.equals(HAS_RIVAL));
     }
