@@ -14,9 +14,10 @@ import java.util.Optional;
  * which outlasts a move. A place in a repository is the same in all its checkouts.
  *
  * @param file an absolute path
+ * @param piped whether it is no file, so that every other piped template has the same path
  * @param text a hash of the template and its parameters
  */
-record TemplateOrigin(Path file, Optional<Checkout> checkout, String text) {
+record TemplateOrigin(Path file, boolean piped, Optional<Checkout> checkout, String text) {
     private static final int HASH_CHARS = 8;
     private static final int SHOWN_NAMES = 3;
 
@@ -29,16 +30,17 @@ record TemplateOrigin(Path file, Optional<Checkout> checkout, String text) {
     }
 
     static TemplateOrigin of(Path given, String text) throws IOException {
-        Path whole = Files.isRegularFile(given) ? given.toRealPath() : given.toAbsolutePath();
+        boolean piped = !Files.isRegularFile(given);
+        Path whole = piped ? given.toAbsolutePath() : given.toRealPath();
         // What sam build writes stands for its source.
         Path file = Path.of(whole.toString().replace("/.aws-sam/build/", "/"));
-        return new TemplateOrigin(file, Checkout.of(file), hash(text.replace("\r", "")));
+        return new TemplateOrigin(file, piped, Checkout.of(file), hash(text.replace("\r", "")));
     }
 
     Match match(TemplateMark earlier, String description) {
         boolean knownPlace = earlier.places().contains(place())
                 || (earlier.repository().isEmpty() && earlier.places().contains(hash(file.toString())));
-        if (knownPlace) {
+        if (knownPlace && !piped) {
             return earlier.description().equals(hash(description)) ? Match.SAME : Match.LIKELY;
         }
         return earlier.text().equals(text) && !isShownToBeAnother(earlier) ? Match.LIKELY : Match.OTHER;

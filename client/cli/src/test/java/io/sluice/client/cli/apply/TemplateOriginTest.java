@@ -65,6 +65,15 @@ final class TemplateOriginTest {
     }
 
     @Test
+    void aPipedTemplateIsKnownOnlyByItsText() throws IOException {
+        Path input = Path.of("/dev/null");
+        TemplateMark mail = TemplateOrigin.of(input, "mail").mark("stdin", false, "", Optional.empty());
+
+        assertThat(TemplateOrigin.of(input, "mail").match(mail, "")).isEqualTo(Match.LIKELY);
+        assertThat(TemplateOrigin.of(input, "billing").match(mail, "")).isEqualTo(Match.OTHER);
+    }
+
+    @Test
     void theMarkFitsATagAndKeepsTheFirstPlace() throws IOException {
         checkOut("job", "git@git.example:acme/mail.git");
         TemplateMark mark = mark("author/template.yaml");
