@@ -45,6 +45,13 @@ public final class Repository implements AutoCloseable {
 
     private final ObjectStore store;
 
+    /** An object does not match its checksum. */
+    static final class Damaged extends IOException {
+        Damaged(String key) {
+            super(key + " is damaged: its checksum does not match");
+        }
+    }
+
     Repository(ObjectStore store) {
         this.store = store;
     }
@@ -69,7 +76,7 @@ public final class Repository implements AutoCloseable {
         if (!names.contains(id)) {
             throw new IOException("points/" + id + "/" + id + " is missing");
         }
-        return names.stream().map(name -> NAME.parse(name, Instant::from)).toList();
+        return names.stream().map(Repository::timeOf).toList();
     }
 
     RestorePoint point(String id, Instant time) throws IOException {
@@ -101,23 +108,32 @@ public final class Repository implements AutoCloseable {
         }
     }
 
-    /** The name under which the tier keeps the objects of a cluster's backups at this location. */
-    String holdName(String clusterId) throws IOException {
+    /** The name under which the tier keeps the objects of a cluster's backups here. A copy elsewhere has another. */
+    String holdName(String clusterId, String location) throws IOException {
         String key = HOLD_NAMES + "/" + clusterId;
         if (!store.list(HOLD_NAMES).contains(clusterId)) {
             store.put(key, UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
         }
-        return new String(store.get(key), StandardCharsets.US_ASCII);
+        String name = new String(store.get(key), StandardCharsets.US_ASCII) + location;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** The id of a cluster's oldest backup. */
+    /** The id of the oldest backup that is a cluster's, or too damaged to tell. */
     Optional<String> oldest(String clusterId) throws IOException {
         for (String id : ids()) {
-            if (manifest(id).getClusterId().equals(clusterId)) {
+            try {
+                if (manifest(id).getClusterId().equals(clusterId)) {
+                    return Optional.of(id);
+                }
+            } catch (Damaged e) {
                 return Optional.of(id);
             }
         }
         return Optional.empty();
+    }
+
+    static Instant timeOf(String name) {
+        return NAME.parse(name, Instant::from);
     }
 
     void putPoint(String id, RestorePoint point) throws IOException {
@@ -261,7 +277,7 @@ public final class Repository implements AutoCloseable {
 
     private static byte[] checked(String key, String digest, byte[] content) throws IOException {
         if (!digest(content).equals(digest)) {
-            throw new IOException(key + " is damaged: its checksum does not match");
+            throw new Damaged(key);
         }
         return content;
     }

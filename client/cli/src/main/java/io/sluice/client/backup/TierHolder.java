@@ -1,11 +1,14 @@
 package io.sluice.client.backup;
 
+import io.sluice.api.v1.BackupManifest;
 import io.sluice.api.v1.ListTierObjectsResponse;
 import io.sluice.api.v1.RestorePoint;
 import io.sluice.api.v1.TierHold;
 import io.sluice.client.SluiceException;
+import io.sluice.objects.ObjectStore;
 import io.sluice.objects.TierLayout;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,9 +44,15 @@ final class TierHolder {
     TierHolder(
             Repository repository, String location, String clusterId, Predicate<TierHold> node, Consumer<String> out) {
         this.repository = repository;
-        this.hold = TierHold.newBuilder().setClusterId(clusterId).setLocation(location);
+        this.hold = TierHold.newBuilder().setClusterId(clusterId).setLocation(canonical(location));
         this.node = node;
         this.out = out;
+    }
+
+    private static String canonical(String location) {
+        return location.startsWith("s3://")
+                ? location.replaceAll("/+$", "")
+                : Path.of(location).toAbsolutePath().normalize().toString();
     }
 
     /** To be called for each new restore point, also while its backup is unfinished. */
@@ -67,12 +76,13 @@ final class TierHolder {
         if (found.isEmpty()) {
             hold.setFromMillis(firstMillis);
         } else if (!found.equals(oldest)) {
-            hold.setFromMillis(repository.times(found.get()).get(0).toEpochMilli())
+            hold.setFromMillis(Repository.timeOf(found.get()).toEpochMilli())
                     .clearOriginalClusterIds()
-                    .addAllOriginalClusterIds(originals(found.get()));
+                    .addAllOriginalClusterIds(originals());
         }
         oldest = found;
-        hold.setName(repository.holdName(hold.getClusterId())).setUntilMillis(lastMillis + AHEAD_MILLIS);
+        hold.setName(repository.holdName(hold.getClusterId(), hold.getLocation()))
+                .setUntilMillis(lastMillis + AHEAD_MILLIS);
         try {
             if (!node.test(hold.build())) {
                 out.accept("until all nodes are upgraded, the tier keeps a backup's objects only for tier.deleteDelay");
@@ -86,10 +96,24 @@ final class TierHolder {
         }
     }
 
-    /** A cluster gains no objects of others after its restore, so later backups need no further folders. */
-    private Set<String> originals(String id) throws IOException {
+    /** A cluster gains no objects of others after its restore, so its oldest whole backup names all their folders. */
+    private Set<String> originals() throws IOException {
+        for (String id : repository.ids()) {
+            try {
+                BackupManifest manifest = repository.manifest(id);
+                if (manifest.getClusterId().equals(hold.getClusterId())) {
+                    return originals(manifest);
+                }
+            } catch (Repository.Damaged | ObjectStore.Missing e) {
+                out.accept("the backup " + id + " cannot be restored: " + e.getMessage());
+            }
+        }
+        return Set.of();
+    }
+
+    private Set<String> originals(BackupManifest manifest) throws IOException {
         Set<String> folders = new TreeSet<>();
-        for (String digest : repository.manifest(id).getTierChunksList()) {
+        for (String digest : manifest.getTierChunksList()) {
             ListTierObjectsResponse.parseFrom(repository.chunk(digest))
                     .getObjectsList()
                     .forEach(object -> folders.add(TierLayout.folderOf(object.getKey())));

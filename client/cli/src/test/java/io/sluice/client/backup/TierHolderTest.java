@@ -9,6 +9,7 @@ import io.sluice.api.v1.TierHold;
 import io.sluice.client.SluiceException;
 import io.sluice.objects.DirectoryStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +20,13 @@ final class TierHolderTest {
     private static final long MINUTE = 60_000;
 
     private final List<TierHold> holds = new ArrayList<>();
+    private final Path root;
     private final Repository repository;
     private final TierHolder holder;
     private boolean tierIsDown;
 
     TierHolderTest(@TempDir Path root) {
+        this.root = root;
         repository = new Repository(new DirectoryStore(root));
         holder = new TierHolder(repository, "daily", "own", this::put, warning -> {});
     }
@@ -53,6 +56,30 @@ final class TierHolderTest {
 
         assertThat(last().getFromMillis()).isEqualTo(3 * MINUTE);
         assertThat(last().getOriginalClusterIdsList()).isEmpty();
+    }
+
+    @Test
+    void aDamagedBackupStopsNoLaterOneAndStaysHeld() throws IOException {
+        backUp("own", MINUTE, "original");
+        backUp("own", 2 * MINUTE, "original");
+        Files.writeString(root.resolve("backups/" + Repository.idOf(point(MINUTE))), "damaged");
+
+        holder.cover(point(3 * MINUTE));
+
+        assertThat(last().getFromMillis()).isEqualTo(MINUTE);
+        assertThat(last().getOriginalClusterIdsList()).containsExactly("original");
+    }
+
+    @Test
+    void aCopyOfALocationGetsAHoldOfItsOwn() throws IOException {
+        holder.cover(point(MINUTE));
+        for (String location : List.of("./daily/", "monthly")) {
+            new TierHolder(repository, location, "own", this::put, warning -> {}).cover(point(MINUTE));
+        }
+
+        assertThat(holds.get(0).getName())
+                .isEqualTo(holds.get(1).getName())
+                .isNotEqualTo(holds.get(2).getName());
     }
 
     @Test
