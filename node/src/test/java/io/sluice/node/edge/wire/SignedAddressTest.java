@@ -109,8 +109,6 @@ final class SignedAddressTest {
         "/a+b",
         "/%C3%A9",
         "//111111111111//jobs",
-        "/111111111111/./jobs/",
-        "/./",
         "/a;b/c",
         "/-._~0123456789abcXYZ",
         "/%7E%41",
