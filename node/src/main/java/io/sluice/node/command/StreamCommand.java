@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Commands of streams. Open, Put, Stage and Claim go to the tablets of shards, all others to the catalog. */
+/** Commands of streams. Open, Put, Stage, Seal and Claim go to the tablets of shards, all others to the catalog. */
 @Proto("stream")
 public sealed interface StreamCommand extends Command {
     ResourceId stream();
@@ -28,6 +28,8 @@ public sealed interface StreamCommand extends Command {
     /** Visitor with one method per command. */
     interface Rules<T, R> {
         R trimDelivered(TrimDelivered command, T context);
+
+        R seal(Seal command, T context);
 
         R uploadAgain(UploadAgain command, T context);
 
@@ -395,6 +397,19 @@ public sealed interface StreamCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.uploadAgain(this, context);
+        }
+    }
+
+    /** Has the shards of a tablet refuse puts for a time. That ends by itself, because the deletion may never come. */
+    record Seal(ResourceId stream, long millis) implements StreamCommand {
+        @Override
+        public int formatMin() {
+            return Format.SEALED_SHARDS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.seal(this, context);
         }
     }
 

@@ -170,6 +170,9 @@ public final class Format {
     /** An expired shard stays until the pipes of its stream have passed it, and so have counted what they missed. */
     public static final int SHARDS_WAIT_FOR_PIPES = SIXTEENTH;
 
+    /** The shards of a stream can refuse puts for a time, so that its deletion takes no undelivered record along. */
+    public static final int SEALED_SHARDS = SIXTEENTH;
+
     /** A publish can pass the limits of its topic and its account, as a dead letter does at a queue. */
     public static final int UNLIMITED_PUBLISHES = SIXTEENTH;
 

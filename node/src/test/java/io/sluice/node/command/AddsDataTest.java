@@ -80,6 +80,7 @@ class AddsDataTest {
             "PlanBatch",
             "PutSchema",
             "TrimDelivered",
+            "Seal",
             "UpdateResource",
             "ReportPipe",
             "UpdatePipe",

@@ -83,6 +83,7 @@ record LeaseActions(Function<String, ResourceId> ids) {
                                         "",
                                         0));
                     case "trim-delivered" -> new StreamCommand.TrimDelivered(id(), 0, line.number("before", 0));
+                    case "seal" -> new StreamCommand.Seal(id(), line.number("millis", 0));
                     case "table-create" ->
                         new ItemCommand.CreateTable(
                                 TABLE, new ItemTable("id", List.of(), false, 0, line.number("counted", 0), 0));

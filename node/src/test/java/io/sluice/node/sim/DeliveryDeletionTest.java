@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.BucketDestination;
 import io.sluice.api.v1.ChannelServiceGrpc;
+import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.CreateChannelRequest;
 import io.sluice.api.v1.CreateDeliveryStreamRequest;
+import io.sluice.api.v1.CreatePipeRequest;
 import io.sluice.api.v1.DecreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.DeleteChannelRequest;
 import io.sluice.api.v1.DeleteDeliveryStreamRequest;
@@ -16,11 +18,16 @@ import io.sluice.api.v1.FirehoseServiceGrpc;
 import io.sluice.api.v1.IncreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.PutRecordBatchRequest;
 import io.sluice.api.v1.SetDeliveryStreamPausedRequest;
+import io.sluice.api.v1.SetPipePausedRequest;
 import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.StreamCommand;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +148,51 @@ final class DeliveryDeletionTest {
     }
 
     @Test
+    void aStreamKeepsWhatAPausedPipeHasNotBroughtToItsQueue() {
+        cluster.createQueue("q", 0);
+        CreatePipeRequest.Builder request = PipeCluster.ofStream("s");
+        request.getPipeBuilder().setPipeName("p").setQueueName("q");
+        cluster.call(ConsumerGroupServiceGrpc.getCreatePipeMethod(), request.build());
+        cluster.call(
+                ConsumerGroupServiceGrpc.getSetPipePausedMethod(),
+                SetPipePausedRequest.newBuilder()
+                        .setStreamName("s")
+                        .setPipeName("p")
+                        .setPaused(true)
+                        .build());
+        cluster.pass(3_000);
+        cluster.put("s", RECORDS);
+
+        assertRefused(() -> delete(Deleted.STREAM, false), "has not delivered 100 records", "it is paused");
+        delete(Deleted.STREAM, true);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STREAM", "DIRECT_PUTS"})
+    void noPutIsAcknowledgedBetweenTheLastCheckAndTheDeletion(Deleted what) {
+        createWithRecords(what);
+        before(
+                command -> command instanceof CatalogCommand.Retire retire
+                        && retire.resource().value() != 0,
+                () -> assertThatThrownBy(() -> put(what, List.of("record late")))
+                        .hasMessageContaining("being deleted"));
+
+        delete(what, false);
+
+        assertThat(lines()).containsExactlyInAnyOrderElementsOf(RECORDS);
+    }
+
+    @Test
+    void aPutThatComesJustBeforeTheSealIsDelivered() {
+        createWithRecords(Deleted.STREAM);
+        before(StreamCommand.Seal.class::isInstance, () -> put(Deleted.STREAM, List.of("record late")));
+
+        delete(Deleted.STREAM, false);
+
+        assertThat(lines()).contains("record late").hasSize(RECORDS.size() + 1);
+    }
+
+    @Test
     void aRetentionIsNotShortenedBelowTheAgeOfAWaitingRecord() {
         cluster.call(
                 StreamServiceGrpc.getIncreaseStreamRetentionPeriodMethod(),
@@ -184,13 +236,27 @@ final class DeliveryDeletionTest {
             case DIRECT_PUTS -> create(CreateDeliveryStreamRequest.newBuilder().setDeliveryStreamName("files"));
             case CHANNEL -> createChannel();
         }
+        put(what, RECORDS);
+    }
+
+    private void before(Predicate<Command> chosen, Runnable step) {
+        cluster.mistake = command -> {
+            if (chosen.test(command)) {
+                cluster.mistake = same -> same;
+                step.run();
+            }
+            return command;
+        };
+    }
+
+    private void put(Deleted what, List<String> records) {
         if (what == Deleted.DIRECT_PUTS) {
             PutRecordBatchRequest.Builder put =
                     PutRecordBatchRequest.newBuilder().setDeliveryStreamName("files");
-            RECORDS.forEach(text -> put.addRecordsBuilder().setData(ByteString.copyFromUtf8(text + "\n")));
+            records.forEach(text -> put.addRecordsBuilder().setData(ByteString.copyFromUtf8(text + "\n")));
             cluster.call(FirehoseServiceGrpc.getPutRecordBatchMethod(), put.build());
         } else {
-            cluster.put("s", RECORDS);
+            cluster.put("s", records);
         }
     }
 

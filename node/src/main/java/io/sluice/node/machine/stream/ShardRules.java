@@ -62,7 +62,8 @@ final class ShardRules {
                             command.shards(),
                             command.closed(),
                             command.layout(),
-                            before.map(HostedShardsRow::uploads).orElse(List.of())),
+                            before.map(HostedShardsRow::uploads).orElse(List.of()),
+                            before.map(HostedShardsRow::sealedUntilMillis).orElse(0L)),
                     context);
             before.ifPresentOrElse(row -> retire(command, row, context), () -> skipLostNumbers(command, context.tx()));
         }
@@ -103,6 +104,9 @@ final class ShardRules {
         if (hosted.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }
+        if (context.nowMillis() < hosted.get().sealedUntilMillis()) {
+            return new Reply.Rejected(RejectionCode.NOT_READY, "the stream is being deleted");
+        }
         if (hosted.get().layout() != command.layout()) {
             return new Reply.Rejected(RejectionCode.LAYOUT_CHANGED);
         }
@@ -133,6 +137,13 @@ final class ShardRules {
             save(command.stream(), hosted.get().withOldestMillis(context.nowMillis()), context);
         }
         return new StreamReply.Appended(numbers);
+    }
+
+    static Reply seal(StreamCommand.Seal command, ApplyContext context) {
+        find(context.tx(), command.stream())
+                .map(hosted -> hosted.withSealedUntilMillis(context.nowMillis() + command.millis()))
+                .ifPresent(hosted -> save(command.stream(), hosted, context));
+        return Reply.Done.DONE;
     }
 
     /** Trims the shard with the oldest record. The next sweep follows at once if more is due. */

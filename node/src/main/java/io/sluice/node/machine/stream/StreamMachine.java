@@ -141,6 +141,11 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
     }
 
     @Override
+    public Reply seal(StreamCommand.Seal command, ApplyContext context) {
+        return ShardRules.seal(command, context);
+    }
+
+    @Override
     public Reply forgetObjects(StreamCommand.ForgetObjects command, ApplyContext context) {
         return TierRules.forget(command, context.tx());
     }

@@ -14,6 +14,7 @@ import java.util.List;
  * @param closed those that take no more records
  * @param layout records that were routed by another layout are refused
  * @param uploads oldest first
+ * @param sealedUntilMillis until this log time they take no records
  */
 public record HostedShardsRow(
         String name,
@@ -24,7 +25,8 @@ public record HostedShardsRow(
         List<Integer> shards,
         List<Integer> closed,
         int layout,
-        List<Upload> uploads) {
+        List<Upload> uploads,
+        long sealedUntilMillis) {
     public HostedShardsRow {
         shards = List.copyOf(shards);
         closed = List.copyOf(closed);
@@ -43,11 +45,43 @@ public record HostedShardsRow(
 
     public HostedShardsRow withOldestMillis(long changed) {
         return new HostedShardsRow(
-                name, revision, retentionMillis, expiredBeforeMillis, changed, shards, closed, layout, uploads);
+                name,
+                revision,
+                retentionMillis,
+                expiredBeforeMillis,
+                changed,
+                shards,
+                closed,
+                layout,
+                uploads,
+                sealedUntilMillis);
     }
 
     public HostedShardsRow withUploads(List<Upload> changed) {
         return new HostedShardsRow(
-                name, revision, retentionMillis, expiredBeforeMillis, oldestMillis, shards, closed, layout, changed);
+                name,
+                revision,
+                retentionMillis,
+                expiredBeforeMillis,
+                oldestMillis,
+                shards,
+                closed,
+                layout,
+                changed,
+                sealedUntilMillis);
+    }
+
+    public HostedShardsRow withSealedUntilMillis(long changed) {
+        return new HostedShardsRow(
+                name,
+                revision,
+                retentionMillis,
+                expiredBeforeMillis,
+                oldestMillis,
+                shards,
+                closed,
+                layout,
+                uploads,
+                changed);
     }
 }

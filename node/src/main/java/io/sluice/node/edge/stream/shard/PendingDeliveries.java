@@ -4,8 +4,11 @@ import com.google.protobuf.Message;
 import io.sluice.api.v1.ChannelDescription;
 import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
@@ -13,6 +16,8 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -33,12 +38,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Guards the records that delivery streams and channels have not delivered yet. A deletion has them written at once,
- * whatever the interval, and waits for their checkpoints.
+ * Guards the records that pipes have not delivered yet. A deletion waits for their checkpoints, and has delivery streams
+ * and channels write at once, whatever the interval. Its last look comes after it has sealed the shards against puts.
  */
 public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
     /** How long one call waits at most, and for how long it makes batches end at once. */
     private static final long WAIT_MILLIS = 15_000;
+
+    /** Outlasts the wait and the deletion that follows it. */
+    private static final long SEAL_MILLIS = 2 * WAIT_MILLIS;
 
     private static final long ROUND_MILLIS = 250;
 
@@ -93,41 +101,40 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
 
     /** Fails if a record that waits would expire under this retention. */
     public CompletableFuture<Void> requireKept(ApiCall call, ResourceId stream, int hours) {
-        return backlogs(call, pipe -> pipe.source().equals(stream)).thenAccept(all -> {
-            for (Backlog one : all) {
-                if (one.lag().ageMillis() >= TimeUnit.HOURS.toMillis(hours)) {
-                    throw new ApiFailure(
-                            ErrorShape.RESOURCE_IN_USE,
-                            "The pipe " + one.pipe().name() + " has not delivered records that are older than " + hours
-                                    + " hours. Let it catch up first, or reset its consumer group past them.");
-                }
-            }
-        });
+        return pipes(call, pipe -> pipe.source().equals(stream))
+                .thenCompose(pipes -> backlogs(call, pipes))
+                .thenAccept(all -> {
+                    for (Backlog one : all) {
+                        if (one.lag().ageMillis() >= TimeUnit.HOURS.toMillis(hours)) {
+                            throw new ApiFailure(
+                                    ErrorShape.RESOURCE_IN_USE,
+                                    "The pipe " + one.pipe().name() + " has not delivered records that are older than "
+                                            + hours
+                                            + " hours. Let it catch up first, or reset its consumer group past them.");
+                        }
+                    }
+                });
     }
 
-    private CompletableFuture<List<Backlog>> backlogs(ApiCall call, Predicate<Pipe> chosen) {
+    private CompletableFuture<List<Pipe>> pipes(ApiCall call, Predicate<Pipe> chosen) {
         return resources
                 .routing()
                 .query(call, TabletId.CATALOG, new ConsumerQuery.ListPipes())
                 .thenApply(reply -> ((ConsumerReply.Pipes) reply)
-                        .pipes().stream()
-                                .filter(pipe ->
-                                        pipe.isOf(ResourceKind.DELIVERY_STREAM) || pipe.isOf(ResourceKind.CHANNEL))
-                                .filter(chosen)
-                                .toList())
-                .thenCompose(pipes -> {
-                    List<Backlog> all = new ArrayList<>();
-                    return Futures.inOrder(pipes, pipe -> backlogs(call, pipe).thenAccept(all::addAll))
-                            .thenApply(done -> all.stream()
-                                    .filter(one -> one.lag().records() > 0)
-                                    .toList());
-                });
+                        .pipes().stream().filter(chosen).toList());
+    }
+
+    private CompletableFuture<List<Backlog>> backlogs(ApiCall call, List<Pipe> pipes) {
+        List<Backlog> all = new ArrayList<>();
+        return Futures.inOrder(pipes, pipe -> backlogs(call, pipe).thenAccept(all::addAll))
+                .thenApply(done ->
+                        all.stream().filter(one -> one.lag().records() > 0).toList());
     }
 
     /** The map is read last, so that it has every shard of the leases that is not archived or expired. */
     private CompletableFuture<List<Backlog>> backlogs(ApiCall call, Pipe pipe) {
         StreamRouting routing = resources.routing();
-        LocatedResource stream = new LocatedResource(pipe.sourceResource(), pipe.source(), TabletId.CATALOG);
+        LocatedResource stream = sourceOf(pipe);
         return routing.query(call, TabletId.CATALOG, new ConsumerQuery.Describe(pipe.source(), pipe.group()))
                 .thenApply(reply ->
                         StreamErrors.expect(ConsumerReply.Described.class, reply, stream.name()).leases().stream()
@@ -138,6 +145,21 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
                         .thenCompose(map -> Futures.map(
                                 leases,
                                 lease -> lag(call, map, lease).thenApply(lag -> new Backlog(pipe, lease, lag)))));
+    }
+
+    private static LocatedResource sourceOf(Pipe pipe) {
+        return new LocatedResource(pipe.sourceResource(), pipe.source(), TabletId.CATALOG);
+    }
+
+    private CompletableFuture<Void> seal(ApiCall call, LocatedResource stream) {
+        StreamRouting routing = resources.routing();
+        Command seal = new StreamCommand.Seal(stream.id(), SEAL_MILLIS);
+        return routing.maps()
+                .load(stream, call.deadlineNanos())
+                .thenCompose(map -> Futures.each(
+                        map.definition().revision().tablets(),
+                        tablet -> routing.execute(call, tablet, RequestId.NONE, seal)
+                                .thenAccept(reply -> StreamErrors.expect(Reply.Done.class, reply, stream.name()))));
     }
 
     private CompletableFuture<StreamReply.Lag> lag(ApiCall call, ShardMap map, ShardLease lease) {
@@ -166,6 +188,7 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
         private final Map<String, Long> ends = new HashMap<>();
 
         private boolean measured;
+        private volatile boolean sealed;
         private ApiFailure refusal = new ApiFailure(
                 ErrorShape.SERVICE_UNAVAILABLE, "It is not known yet whether all records are delivered. Try again.");
 
@@ -187,13 +210,41 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
 
         private void round() {
             if (!done.isDone()) {
-                var unused = backlogs(call, chosen)
-                        .thenCompose(all -> flush(awaited(all)))
+                var unused = pipes(call, chosen)
+                        .thenCompose(this::measure)
                         .whenComplete((flushed, thrown) -> after(ROUND_MILLIS, this::round));
             }
         }
 
-        /** Ends the wait if there is nothing to wait for. A stream that stays keeps what arrives during the call. */
+        private CompletableFuture<Void> measure(List<Pipe> pipes) {
+            return backlogs(call, pipes).thenApply(this::awaited).thenCompose(left -> {
+                if (!left.isEmpty()) {
+                    return done.isDone() ? CompletableFuture.allOf() : flush(left);
+                }
+                if (mustSeal(pipes)) {
+                    return seal(call, sourceOf(pipes.get(0))).thenCompose(all -> {
+                        sealed = true;
+                        return measure(pipes);
+                    });
+                }
+                done.complete(null);
+                return CompletableFuture.allOf();
+            });
+        }
+
+        private boolean mustSeal(List<Pipe> pipes) {
+            return !sealed
+                    && !forced
+                    && !done.isDone()
+                    && pipes.stream().anyMatch(this::losesRecords)
+                    && resources.routing().catalogFormat() >= Format.SEALED_SHARDS;
+        }
+
+        private boolean losesRecords(Pipe pipe) {
+            return deletesStream || pipe.ownsSource();
+        }
+
+        /** A stream that stays keeps what arrives during the call. */
         private synchronized List<Backlog> awaited(List<Backlog> all) {
             if (!measured) {
                 all.forEach(
@@ -201,18 +252,16 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
                 measured = true;
             }
             List<Backlog> left = all.stream()
-                    .filter(one -> deletesStream || one.pipe().ownsSource() || isOld(one))
+                    .filter(one -> losesRecords(one.pipe()) || isOld(one))
                     .filter(one -> !(forced && one.pipe().paused()))
                     .toList();
             Optional<Backlog> paused =
                     left.stream().filter(one -> one.pipe().paused()).findFirst();
-            if (left.isEmpty()) {
-                done.complete(null);
-            } else {
+            if (!left.isEmpty()) {
                 refusal = refusal(paused.orElse(left.get(0)).pipe(), left);
                 paused.ifPresent(any -> giveUp());
             }
-            return done.isDone() ? List.of() : left;
+            return left;
         }
 
         private boolean isOld(Backlog one) {
@@ -247,6 +296,8 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
             long nowMillis = parts.clockMillis().getAsLong();
             Map<ResourceName, Long> arrivals = new HashMap<>();
             left.stream()
+                    .filter(one -> one.pipe().isOf(ResourceKind.DELIVERY_STREAM)
+                            || one.pipe().isOf(ResourceKind.CHANNEL))
                     .filter(one -> one.lease().plan().isEmpty())
                     .forEach(one -> arrivals.merge(
                             one.pipe().ownerName().orElseThrow(),

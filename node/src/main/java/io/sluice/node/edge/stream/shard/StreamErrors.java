@@ -183,7 +183,10 @@ public final class StreamErrors {
                         ErrorShape.SERVICE_UNAVAILABLE,
                         "A file with these records is damaged, and is being repaired from another node.");
             case NOT_READY ->
-                new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "No tablet is ready to take a stream yet.");
+                new ApiFailure(
+                        ErrorShape.SERVICE_UNAVAILABLE,
+                        "Not possible now: "
+                                + (rejected.detail().isEmpty() ? "a replica is not ready" : rejected.detail()) + ".");
             default -> new IllegalStateException("not a rejection of streams: " + rejected);
         };
     }
