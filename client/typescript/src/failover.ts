@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { isIP } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import {
   type Channel,
@@ -17,6 +18,7 @@ export const SILENCE_MS = 5_000;
 const REFUSING_MS_MAX = 3_000;
 const FAILED_NODE_PENALTY_MS = 30_000;
 const TLS_PROBE_MS = 2_000;
+const SERVER_NAME = 'grpc.ssl_target_name_override';
 
 const CHANNEL_OPTIONS: ChannelOptions = {
   'grpc.max_receive_message_length': 32 << 20,
@@ -47,7 +49,7 @@ export const pauseMs = (attempt: number) => (Math.min(1_000, 20 * 2 ** attempt) 
 export class Failover {
   readonly timeoutMs: number;
   private readonly nodes: Node[];
-  private readonly transport: ChannelCredentials;
+  private readonly transport: (host?: string) => ChannelCredentials;
   private readonly options: ClientOptions;
   private readonly idPrefix = randomBytes(8).toString('hex');
   private ids = 0;
@@ -68,7 +70,7 @@ export class Failover {
     this.options = { ...CHANNEL_OPTIONS, ...settings.channelOptions, interceptors };
     this.timeoutMs = settings.timeoutMs ?? 60_000;
     this.transport = transportOf(settings);
-    this.mayLackTls = !this.transport._isSecure();
+    this.mayLackTls = !this.transport()._isSecure();
     this.nodes = addressesOf(settings).map((address) => ({
       address,
       connection: this.connect(address),
@@ -145,14 +147,22 @@ export class Failover {
   }
 
   private connect(address: string): Connection {
-    return { client: new PlainClient(address, this.transport, this.options) };
+    const { host } = targetOf(address);
+    if (!isIP(host) || this.options[SERVER_NAME])
+      return { client: new PlainClient(address, this.transport(), this.options) };
+    // gRPC sends the host as the name of the TLS server, and Node.js refuses an IP address there.
+    return { client: new PlainClient(address, this.transport(host), { ...this.options, [SERVER_NAME]: 'ip.invalid' }) };
   }
+}
+
+function targetOf(address: string): { host: string; port: number } {
+  const colon = address.lastIndexOf(':');
+  return { host: address.slice(0, colon).replace(/[[\]]/g, ''), port: Number(address.slice(colon + 1)) };
 }
 
 /** Only makes a handshake, and sends no credentials. */
 function speaksTls(address: string): Promise<boolean> {
-  const colon = address.lastIndexOf(':');
-  const target = { host: address.slice(0, colon).replace(/[[\]]/g, ''), port: Number(address.slice(colon + 1)) };
+  const target = targetOf(address);
   return new Promise<boolean>((resolve) => {
     const socket = connectTls({ ...target, timeout: TLS_PROBE_MS });
     // Before a certificate is refused as untrusted, the socket notes why.

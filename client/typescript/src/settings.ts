@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { checkServerIdentity } from 'node:tls';
 import { type ChannelCredentials, type ChannelOptions, credentials, type Interceptor, Metadata } from '@grpc/grpc-js';
 
 /** How to reach a cluster. What is left out comes from the variables of the command line. */
@@ -66,11 +67,16 @@ function tokenHeaders(file: string, role: string): () => Metadata {
   };
 }
 
-export function transportOf({ tls }: Settings): ChannelCredentials {
+/** Reads the files once. The result takes the host that a certificate must name, if gRPC is told another. */
+export function transportOf({ tls }: Settings): (host?: string) => ChannelCredentials {
   const trusted = tls?.ca ?? env.SLUICE_TLS_CA;
   const files = [trusted === 'system' ? '' : trusted, tls?.key ?? env.SLUICE_TLS_KEY, tls?.cert ?? env.SLUICE_TLS_CERT];
   const [ca, key, cert] = files.map((file) => (file ? readPem(file) : null));
-  return tls || trusted || key || cert ? credentials.createSsl(ca, key, cert) : credentials.createInsecure();
+  if (!(tls || trusted || key || cert)) return () => credentials.createInsecure();
+  return (host) =>
+    credentials.createSsl(ca, key, cert, {
+      checkServerIdentity: (name, presented) => checkServerIdentity(host ?? name, presented),
+    });
 }
 
 function readPem(file: string): Buffer {

@@ -9,7 +9,7 @@ function refusal(code, name) {
   return { code, details: 'refused', metadata };
 }
 
-export async function startFake(test, settings) {
+export async function startFake(test, settings, transport = ServerCredentials.createInsecure()) {
   const node = { stored: [], calls: [], pushed: [], releases: [], deleted: [], refuses: () => undefined };
   const server = new Server();
   server.addService(api.QueueService.service, {
@@ -35,9 +35,7 @@ export async function startFake(test, settings) {
       });
     },
   });
-  const port = await new Promise((bound) =>
-    server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (error, port) => bound(port)),
-  );
+  const port = await new Promise((bound) => server.bindAsync('127.0.0.1:0', transport, (error, port) => bound(port)));
   const client = new Client({ ...settings, endpoints: [`127.0.0.1:${port}`] });
   test.after(async () => {
     await client.close().catch(() => {}); // a test that expects this has checked it
