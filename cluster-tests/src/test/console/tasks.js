@@ -72,8 +72,9 @@ async function findWhySubscriptionsAreSilent() {
   await sees('<b>no such route</b>');
   await check('subscription');
   hook.status = 200;
+  await sees('delivered 200'); // so the count of failures has stopped
   await act('Redeliver', { effect: 'will be sent again' });
-  await sees('delivered 200');
+  await sees('queued for another attempt');
 }
 
 async function splitAHotShardAndResetAGroup() {
