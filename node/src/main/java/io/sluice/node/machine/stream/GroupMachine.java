@@ -11,6 +11,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ConsumerGroup;
@@ -144,23 +145,28 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                         new Keys.TextIn(command.source(), command.group()),
                         pipe -> pipe.withState(
                                 command.paused(),
-                                command.paused() && !pipe.isPausedByRestore() ? pipe.lastError() : ""),
+                                command.paused() && !waitsForRestore(pipe, context) ? pipe.lastError() : ""),
                         context));
     }
 
     @Override
     public Reply reportPipe(ConsumerCommand.ReportPipe command, ApplyContext context) {
-        return changePipe(new Keys.TextIn(command.source(), command.group()), pipe -> reported(pipe, command), context);
+        return changePipe(
+                new Keys.TextIn(command.source(), command.group()), pipe -> reported(pipe, command, context), context);
     }
 
     /** A late error must not replace the reason for a pause. */
-    private static Pipe reported(Pipe pipe, ConsumerCommand.ReportPipe report) {
+    private static Pipe reported(Pipe pipe, ConsumerCommand.ReportPipe report, ApplyContext context) {
         if (report.endedStep() != 0) {
             return pipe.afterEndAt(report.endedStep());
         }
-        return pipe.isPausedAfterEnds() || pipe.isPausedByRestore()
+        return pipe.isPausedAfterEnds() || waitsForRestore(pipe, context)
                 ? pipe
                 : pipe.withState(pipe.paused(), report.error());
+    }
+
+    private static boolean waitsForRestore(Pipe pipe, ApplyContext context) {
+        return pipe.isPausedByRestore() && context.moment().format() >= Format.HARMLESS_RESTORES;
     }
 
     private static Reply changePipe(Keys.TextIn key, UnaryOperator<Pipe> change, ApplyContext context) {

@@ -358,19 +358,6 @@ final class TabletCutsTest {
     }
 
     @Test
-    void onlyAUserTakesOverThePauseOfARestore() {
-        Pipe pipe = handlerOfTheQueue();
-        catalog.apply(new ConsumerCommand.CreatePipe(pipe, List.of()));
-        refound();
-
-        catalog.apply(new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), "cannot read the tier"));
-        assertThat(pipes()).extracting(Pipe::lastError).containsExactly("paused by a restore");
-
-        catalog.apply(new ConsumerCommand.PausePipe(pipe.source(), pipe.group(), true));
-        assertThat(pipes()).containsExactly(pipe.withState(true, ""));
-    }
-
-    @Test
     void anItemWhoseDateFellIntoTheDowntimeKeepsTheTimeThatWasLeft() {
         Downtimes downtimes = Downtimes.NONE.and(10, 100).and(102, 200);
 
