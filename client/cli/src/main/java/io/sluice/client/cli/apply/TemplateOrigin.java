@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,20 @@ record TemplateOrigin(Path file, boolean piped, Optional<Checkout> checkout, Str
     }
 
     static TemplateOrigin of(Path given, String text) throws IOException {
-        boolean piped = !Files.isRegularFile(given);
-        Path whole = piped ? given.toAbsolutePath() : given.toRealPath();
+        Optional<Path> real = realFile(given);
+        Path whole = real.orElseGet(given::toAbsolutePath);
         // What sam build writes stands for its source.
         Path file = Path.of(whole.toString().replace("/.aws-sam/build/", "/"));
-        return new TemplateOrigin(file, piped, Checkout.of(file), hash(text.replace("\r", "")));
+        return new TemplateOrigin(file, real.isEmpty(), Checkout.of(file), hash(text.replace("\r", "")));
+    }
+
+    /** Empty for a pipe, and for a here-document, which a shell keeps in a file that it has deleted. */
+    private static Optional<Path> realFile(Path given) throws IOException {
+        try {
+            return Optional.of(given.toRealPath()).filter(Files::isRegularFile);
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
     }
 
     Match match(TemplateMark earlier, String description) {

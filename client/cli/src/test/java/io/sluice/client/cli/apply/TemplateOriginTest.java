@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +73,24 @@ final class TemplateOriginTest {
 
         assertThat(TemplateOrigin.of(input, "mail").match(mail, "")).isEqualTo(Match.LIKELY);
         assertThat(TemplateOrigin.of(input, "billing").match(mail, "")).isEqualTo(Match.OTHER);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aHereDocumentIsPipedAlthoughItIsADeletedFile() throws IOException {
+        Path temporary = Files.createFile(folder.resolve("here"));
+        Process shell = new ProcessBuilder("sleep", "600")
+                .redirectInput(temporary.toFile())
+                .start();
+        try {
+            Files.delete(temporary);
+
+            assertThat(TemplateOrigin.of(Path.of("/proc/" + shell.pid() + "/fd/0"), "mail")
+                            .piped())
+                    .isTrue();
+        } finally {
+            shell.destroy();
+        }
     }
 
     @Test
