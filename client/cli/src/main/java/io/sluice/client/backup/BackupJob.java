@@ -91,7 +91,7 @@ public final class BackupJob {
                 && !repository.manifest(current.get()).getClusterId().equals(clusterId)) {
             current = Optional.empty();
         }
-        Optional<String> previous = current.isPresent() || options.full ? current : newest(clusterId);
+        Optional<String> previous = current.isPresent() || options.full ? current : repository.newest(clusterId);
         BackupManifest last =
                 previous.isPresent() ? repository.manifest(previous.get()) : BackupManifest.getDefaultInstance();
         last.getTabletsList()
@@ -143,16 +143,6 @@ public final class BackupJob {
         }
         whole = holder.renew() && incomplete.isEmpty();
         return backup;
-    }
-
-    private Optional<String> newest(String clusterId) throws IOException {
-        List<String> ids = repository.ids();
-        for (int i = ids.size() - 1; i >= 0; i--) {
-            if (repository.manifest(ids.get(i)).getClusterId().equals(clusterId)) {
-                return Optional.of(ids.get(i));
-            }
-        }
-        return Optional.empty();
     }
 
     /**

@@ -48,7 +48,8 @@ public final class Repository implements AutoCloseable {
     /** An object does not match its checksum. */
     static final class Damaged extends IOException {
         Damaged(String key) {
-            super(key + " is damaged: its checksum does not match");
+            super(key + " is damaged: its checksum does not match"
+                    + (key.startsWith("backups/") ? ". Delete that file to give up this backup" : ""));
         }
     }
 
@@ -121,15 +122,29 @@ public final class Repository implements AutoCloseable {
     /** The id of the oldest backup that is a cluster's, or too damaged to tell. */
     Optional<String> oldest(String clusterId) throws IOException {
         for (String id : ids()) {
-            try {
-                if (manifest(id).getClusterId().equals(clusterId)) {
-                    return Optional.of(id);
-                }
-            } catch (Damaged e) {
+            if (clusterOf(id).orElse(clusterId).equals(clusterId)) {
                 return Optional.of(id);
             }
         }
         return Optional.empty();
+    }
+
+    /** The id of a cluster's newest backup whose manifest is whole. */
+    Optional<String> newest(String clusterId) throws IOException {
+        for (String id : ids().reversed()) {
+            if (clusterOf(id).equals(Optional.of(clusterId))) {
+                return Optional.of(id);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> clusterOf(String id) throws IOException {
+        try {
+            return Optional.of(manifest(id).getClusterId());
+        } catch (Damaged e) {
+            return Optional.empty();
+        }
     }
 
     static Instant timeOf(String name) {

@@ -25,6 +25,20 @@ final class RepositoryTest {
     private Path root;
 
     @Test
+    void aDamagedManifestStopsOnlyTheDeletionOfOldBackups() throws IOException {
+        Repository repository = repository();
+        String first = backup(repository, "c", 1_000, "first");
+        String second = backup(repository, "c", 10_000, "second");
+        Path damaged = root.resolve("backups").resolve(backup(repository, "c", 20_000, "third"));
+        Files.writeString(damaged, "damaged");
+
+        assertThat(repository.newest("c")).contains(second);
+        assertThatThrownBy(() -> repository.keepNewest("c", 1)).hasMessageContaining("Delete that file");
+        Files.delete(damaged);
+        assertThat(repository.keepNewest("c", 1)).containsExactly(first);
+    }
+
+    @Test
     void everyDamagedOrMissingObjectIsNamed() throws IOException {
         Repository repository = repository();
         String id = backup(repository, "c", 1_000, "rows");
