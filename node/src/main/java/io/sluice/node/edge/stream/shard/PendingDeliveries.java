@@ -38,8 +38,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Guards the records that pipes have not delivered yet. A deletion waits for their checkpoints, and has delivery streams
- * and channels write at once, whatever the interval. Its last look comes after it has sealed the shards against puts.
+ * Guards the records that pipes have not delivered yet. A deletion waits for their checkpoints, and has Firehose
+ * write at once, whatever the interval. Its last look comes after it has sealed the shards against puts.
  */
 public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
     /** How long one call waits at most, and for how long it makes batches end at once. */
