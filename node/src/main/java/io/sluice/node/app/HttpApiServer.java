@@ -17,7 +17,9 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.app.routes.ConsoleFiles;
@@ -110,6 +112,7 @@ final class HttpApiServer implements AutoCloseable {
 
         Supplier<HttpResponse> scrape = () -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape());
         ServerBuilder builder = Server.builder();
+        builder.childChannelPipelineCustomizer(HttpApiServer::mergeFlushes);
         tls.ifPresent(used -> secure(builder, used.http()));
         addresses.forEach(builder::http);
         this.server = builder.meterRegistry(registry)
@@ -143,6 +146,14 @@ final class HttpApiServer implements AutoCloseable {
                 .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
                 .serviceUnder("/", new ConsoleAndApis(settings.console()))
                 .build();
+    }
+
+    /** The library flushes headers and body apart, and merges flushes only while it reads a request. */
+    private static void mergeFlushes(ChannelPipeline pipeline) {
+        pipeline.replace(
+                FlushConsolidationHandler.class,
+                "flushes",
+                new FlushConsolidationHandler(FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
     }
 
     /**

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.linecorp.armeria.common.HttpResponse;
 import io.sluice.node.app.RawConnection.Answer;
 import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.wire.MemoryWire;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -19,6 +23,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -97,6 +104,24 @@ final class AnswerHeadersTest {
         answers(413, "POST /" + HOST + "Content-Type: application/x-www-form-urlencoded\r\n" + large);
         answers(413, "POST /" + HOST + "Content-Type: application/x-www-form-urlencoded\r\n" + pieces);
         assertThat(ids).hasSize(11);
+    }
+
+    /** If a node died between the two, boto3 would take the empty body for the answer, and not retry. */
+    @Test
+    void theHeadersLeaveTogetherWithTheBody() throws Exception {
+        Executor later = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
+        face.serve((context, request) ->
+                HttpResponse.of(CompletableFuture.supplyAsync(() -> HttpResponse.of("whole"), later)));
+        byte[] read = new byte[4096];
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), face.port())) {
+            for (int i = 0; i < 500; i++) {
+                socket.getOutputStream()
+                        .write(("GET /?Action=ListQueues" + HOST + "\r\n").getBytes(StandardCharsets.UTF_8));
+                int bytes = socket.getInputStream().read(read);
+
+                assertThat(new String(read, 0, bytes, StandardCharsets.UTF_8)).endsWith("whole");
+            }
+        }
     }
 
     @Test
