@@ -54,7 +54,7 @@ final class FirehoseAccessTest {
                     .hasSize(1);
             assertThat(stranger.firehose().list()).isEmpty();
             aResetNeedsThePermissionsToChangeAndToRead(narrow);
-            owner.firehose().list().forEach(owner.firehose()::delete);
+            owner.firehose().list().forEach(name -> owner.firehose().delete(name, true));
         }
     }
 
