@@ -168,6 +168,7 @@ final class ApplyTest {
         assertThat(sluice("queue", "pipe", "pause", "off-Jobs", "off-WorkJob").code)
                 .isZero();
         applied("off.yaml", off, MAIL);
+        sluice("queue", "pipe", "delete", "off-Jobs", "off-WorkJob"); // or every export would be incomplete
     }
 
     @Test
