@@ -141,7 +141,7 @@ final class FirehoseFaultsTest {
                     .atMost(Duration.ofMinutes(4))
                     .pollInterval(Duration.ofSeconds(5))
                     .until(() -> Metrics.of(cluster).sum("sluice_pipe_stuck_seconds", "firehose:d100") > 0);
-            names.forEach(client.firehose()::delete);
+            operator.run("stream delete bulk --force"); // with all its delivery streams
         });
         assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);
 
