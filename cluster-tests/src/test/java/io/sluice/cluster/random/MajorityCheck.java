@@ -91,12 +91,14 @@ final class MajorityCheck {
         assertThat(nodes.cluster().isReady(node)).as("%s is ready", node).isTrue();
         Endpoint endpoint = nodes.cluster().endpoint(node);
         try {
-            // Also for a queue that exists, this commits an entry of the catalog.
-            var created = endpoint.queues(CALL)
-                    .createQueue(CreateQueueRequest.newBuilder()
-                            .setQueueName("probe0")
-                            .build());
-            assertThat(created.getQueueUrl()).endsWith("probe0");
+            // Also for a queue that exists, this commits an entry of the catalog. That needs the audit log.
+            if (!nodes.machine(node).hasStalledOutput()) {
+                var created = endpoint.queues(CALL)
+                        .createQueue(CreateQueueRequest.newBuilder()
+                                .setQueueName("probe0")
+                                .build());
+                assertThat(created.getQueueUrl()).endsWith("probe0");
+            }
             for (String queue : queues) {
                 var unused = endpoint.queues(CALL)
                         .sendMessage(SendMessageRequest.newBuilder()

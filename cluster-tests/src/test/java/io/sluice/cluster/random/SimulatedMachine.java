@@ -45,6 +45,10 @@ final class SimulatedMachine {
         }
     }
 
+    boolean hasStalledOutput() {
+        return !readerIsBack.isGiven();
+    }
+
     /** Ends the faults of the disk and the output. */
     synchronized void heal() {
         slowDownDisk(Duration.ZERO, Duration.ZERO);
