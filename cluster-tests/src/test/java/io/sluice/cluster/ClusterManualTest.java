@@ -40,11 +40,12 @@ final class ClusterManualTest {
                     .directory(home.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
+            Path javaBin = Path.of(System.getProperty("java.home"), "bin");
             shell.environment().clear();
             shell.environment()
                     .putAll(Map.of(
                             "PATH",
-                            ROOT.resolve("cluster-tests/src/test/hosts") + ":/usr/sbin:/usr/bin",
+                            ROOT.resolve("cluster-tests/src/test/hosts") + ":" + javaBin + ":/usr/sbin:/usr/bin",
                             "HOME",
                             home.toString(),
                             "HOST_FILES",
