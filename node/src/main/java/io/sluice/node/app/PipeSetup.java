@@ -84,7 +84,8 @@ record PipeSetup(
                 running.outbound(),
                 parts.shared(),
                 writers);
-        var handlers = new HandlerAccess(parts.providers()::mayPost, remotes, account);
+        var handlers = new HandlerAccess(
+                parts.providers()::mayPost, remotes, account, parts.access().seal());
         GroupEndpoint groups = parts.streams()
                 .groups(
                         QueueRouting.POLICIES,
@@ -98,6 +99,7 @@ record PipeSetup(
                 new DeliveryServices(destinations, new DeliveryBudget(running.memory(), writers)),
                 remotes,
                 parts.providers().handlers(),
+                parts.access().seal(),
                 running.outbound(),
                 runningSteps(parts.config().dataDir()),
                 meters,

@@ -2,6 +2,7 @@ package io.sluice.node.worker;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.cluster.memory.OutboundBudget;
+import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.GroupSessions;
@@ -26,6 +27,7 @@ public record PipeServices(
         DeliveryServices deliveries,
         Remotes remotes,
         HttpClient http,
+        SecretSeal seal,
         OutboundBudget outbound,
         RunningSteps steps,
         MeterRegistry meters,

@@ -1,6 +1,7 @@
 package io.sluice.node.worker;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.edge.stream.group.HandlerSecrets;
 import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
@@ -12,8 +13,9 @@ import io.sluice.node.worker.firehose.DeliverySink;
 import io.sluice.node.worker.handler.HandlerSink;
 import io.sluice.node.worker.handler.KinesisFormat;
 import io.sluice.node.worker.handler.MessageFormat;
+import io.sluice.node.worker.handler.RequestFormat;
+import io.sluice.node.worker.handler.UnreadableSink;
 import io.sluice.node.worker.link.Remotes;
-import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeLoop;
 import io.sluice.node.worker.pipe.PlanSink;
@@ -83,13 +85,13 @@ sealed interface PipeTarget {
         @Override
         public PipeLoop<?> open(PipeContext context, PipeServices shared) {
             String region = context.services().parts().region();
-            HttpCalls calls = shared.newCalls(context.pipe());
+
             context.health().setCallTimeout(settings.timeout());
             if (context.pipe().fromQueue()) {
                 var receiving = new QueueSource.Settings(settings.batchSize(), settings.window());
                 return new PipeLoop<>(
                         new QueueSource(context, shared.queues(), receiving),
-                        new HandlerSink<>(context, calls, settings, new MessageFormat(region, settings)),
+                        sink(context, shared, new MessageFormat(region, settings)),
                         context);
             }
             var reading = new StreamSource.Settings(
@@ -100,8 +102,15 @@ sealed interface PipeTarget {
                     settings.given().deadLetterQueue());
             return new PipeLoop<>(
                     new StreamSource(context, reading),
-                    new HandlerSink<>(context, calls, settings, new KinesisFormat(region, settings.source())),
+                    sink(context, shared, new KinesisFormat(region, settings.source())),
                     context);
+        }
+
+        private <T> Sink<T> sink(PipeContext context, PipeServices shared, RequestFormat<T> format) {
+            return HandlerSecrets.of(context.pipe(), shared.seal())
+                    .<Sink<T>>map(secrets ->
+                            new HandlerSink<>(context, shared.newCalls(context.pipe()), settings, secrets, format))
+                    .orElseGet(() -> new UnreadableSink<>(context.health()));
         }
     }
 }

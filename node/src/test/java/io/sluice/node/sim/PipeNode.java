@@ -95,7 +95,7 @@ final class PipeNode {
         QueueEndpoint queues = queues(id, parts);
         StreamEndpoint streams = new StreamEndpoint(parts, replicas(cluster, index), meters);
         Remotes remotes = remotes(outside.http(), queues, parts);
-        var access = new HandlerAccess(any -> true, remotes, SimulatedRouter.ACCOUNT);
+        var access = new HandlerAccess(any -> true, remotes, SimulatedRouter.ACCOUNT, SecretSeal.none());
         GroupEndpoint groups = streams.groups(QueueRouting.POLICIES, access, meters, Duration.ofMillis(900));
         var buckets = new Buckets(
                 Map.of("lake", new Buckets.Configured(outside.bucket(), List.of())),
@@ -109,6 +109,7 @@ final class PipeNode {
                 new DeliveryServices(destinations, new DeliveryBudget(parts.memory(), process.threads())),
                 remotes,
                 outside.http(),
+                SecretSeal.none(),
                 OutboundBudget.of(8_192, parts.memory()),
                 new RunningSteps(outside.steps(), any -> {}),
                 meters,

@@ -16,6 +16,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.stream.PipeCreation;
 import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
@@ -143,7 +144,8 @@ record DeliveryStreamLifecycle(
                 ? new EndpointKeys(seal, name)
                         .sealed(
                                 http,
-                                stored.getHttpEndpointDestinationDescription().getEndpointConfiguration())
+                                stored.getHttpEndpointDestinationDescription().getEndpointConfiguration(),
+                                services.routing().catalogFormat())
                 : given;
     }
 
@@ -152,10 +154,10 @@ record DeliveryStreamLifecycle(
         if (destination.hasHttpEndpointDestinationDescription()) {
             pipes.requireHandlerPermission(call);
             HandlerSettings.checkUrl(
-                    destination
+                    StoredSecrets.shownUrl(destination
                             .getHttpEndpointDestinationDescription()
                             .getEndpointConfiguration()
-                            .getUrl(),
+                            .getUrl()),
                     pipes.allowedUrl());
         }
         destinations.checkDeliveryStream(name, settings, services.routing().catalogFormat());

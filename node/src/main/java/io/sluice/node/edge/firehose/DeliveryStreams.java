@@ -26,7 +26,9 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.stream.StreamTags;
+import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Limits;
@@ -43,7 +45,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds, shows and lists the caller's delivery streams, and changes what is no part of their destinations. */
-record DeliveryStreams(PipeResources resources) {
+record DeliveryStreams(PipeResources resources, HandlerAccess pipes) {
     static final String DIRECT_PUT = "DirectPut";
     static final String FROM_STREAM = "KinesisStreamAsSource";
     static final DeliveryStreamEncryption UNENCRYPTED =
@@ -87,11 +89,19 @@ record DeliveryStreams(PipeResources resources) {
     CompletableFuture<DescribeDeliveryStreamResponse> describe(ApiCall call, DescribeDeliveryStreamRequest request) {
         return find(call, request.getDeliveryStreamName())
                 .thenApply(found -> DescribeDeliveryStreamResponse.newBuilder()
-                        .setDeliveryStreamDescription(shown(found))
+                        .setDeliveryStreamDescription(shown(call, found))
                         .build());
     }
 
-    private DeliveryStreamDescription shown(OwnedPipe found) {
+    /** AWS shows a URL whole, and tools such as Terraform compare it. Here only those who may set one see it so. */
+    private String shownUrl(ApiCall call, OwnedPipe found, String stored) {
+        return new StoredSecrets(pipes.seal(), found.id().account())
+                .openUrl(stored)
+                .filter(any -> !call.isGrpc() && pipes.hasHandlerPermission(call))
+                .orElseGet(() -> StoredSecrets.shownUrl(stored));
+    }
+
+    private DeliveryStreamDescription shown(ApiCall call, OwnedPipe found) {
         PipeResource.Version current = found.resource().current();
         DeliveryStreamDescription.Builder shown = settings(found).toBuilder()
                 .setDeliveryStreamName(found.name())
@@ -111,7 +121,8 @@ record DeliveryStreams(PipeResources resources) {
                     .setKinesisStreamArn(resources.streamOf(found).getStreamArn())
                     .setDeliveryStartTimestamp(found.resource().createdMillis());
         }
-        return shown.setDestinations(0, DestinationUpdates.shown(shown.getDestinations(0)))
+        return shown.setDestinations(
+                        0, DestinationUpdates.shown(shown.getDestinations(0), url -> shownUrl(call, found, url)))
                 .build();
     }
 

@@ -13,6 +13,7 @@ import io.sluice.api.v1.HttpDestinationOptions;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Applies given settings to stored ones, or to AWS's defaults. Terraform sees a change wherever those differ. */
 final class DestinationUpdates {
@@ -76,12 +77,11 @@ final class DestinationUpdates {
     }
 
     /** As callers see it. */
-    static DeliveryDestination shown(DeliveryDestination stored) {
+    static DeliveryDestination shown(DeliveryDestination stored, UnaryOperator<String> shownUrl) {
         DeliveryDestination.Builder shown = stored.toBuilder();
         if (stored.hasHttpEndpointDestinationDescription()) {
-            shown.getHttpEndpointDestinationDescriptionBuilder()
-                    .getEndpointConfigurationBuilder()
-                    .clearAccessKey();
+            var endpoint = shown.getHttpEndpointDestinationDescriptionBuilder().getEndpointConfigurationBuilder();
+            endpoint.setUrl(shownUrl.apply(endpoint.getUrl())).clearAccessKey();
         } else {
             shown.setS3DestinationDescription(stored.getExtendedS3DestinationDescription());
         }

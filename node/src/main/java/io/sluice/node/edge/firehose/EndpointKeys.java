@@ -2,27 +2,42 @@ package io.sluice.node.edge.firehose;
 
 import io.sluice.api.v1.HttpDestination;
 import io.sluice.api.v1.HttpDestinationEndpoint;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
+import io.sluice.node.edge.keys.UrlSecrets;
+import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceName;
 
-/** Stores the access keys of HTTP endpoints as those of users are stored: sealed, if the nodes have a sealing file. */
+/** Stores the access keys and URLs of HTTP endpoints as the keys of users are: sealed, if the nodes have a sealing file. */
 public record EndpointKeys(SecretSeal seal, ResourceName deliveryStream) {
     /** A stored key is kept only for its own URL, so that nobody can have it sent elsewhere. */
-    HttpDestination sealed(HttpDestination given, HttpDestinationEndpoint stored) {
+    HttpDestination sealed(HttpDestination given, HttpDestinationEndpoint stored, int format) {
         if (!given.hasEndpointConfiguration()) {
             return given;
         }
         HttpDestinationEndpoint endpoint = given.getEndpointConfiguration();
         StreamErrors.require(
                 endpoint.getAccessKey().matches("([!-~][ -~]*)?"), "The AccessKey must be printable ASCII.");
-        boolean kept = !endpoint.hasAccessKey() && endpoint.getUrl().equals(stored.getUrl());
+        String url = wholeUrl(endpoint.getUrl(), stored.getUrl());
+        HandlerSettings.checkUrl(url, any -> true);
+        boolean kept =
+                !endpoint.hasAccessKey() && UrlSecrets.masked(url).equals(StoredSecrets.shownUrl(stored.getUrl()));
         return given.toBuilder()
                 .setEndpointConfiguration(endpoint.toBuilder()
+                        .setUrl(secrets().storeUrl(url, format))
                         .setAccessKey(kept ? stored.getAccessKey() : sealed(endpoint.getAccessKey())))
                 .build();
+    }
+
+    /** A caller may leave the URL out, or send it back as it was shown. */
+    private String wholeUrl(String given, String stored) {
+        boolean asShown = UrlSecrets.hasMask(given) && given.equals(StoredSecrets.shownUrl(stored));
+        return given.isEmpty() || asShown ? secrets().openUrl(stored).orElseThrow(StoredSecrets::unreadable) : given;
+    }
+
+    private StoredSecrets secrets() {
+        return new StoredSecrets(seal, deliveryStream.account());
     }
 
     private String sealed(String clear) {
@@ -31,8 +46,6 @@ public record EndpointKeys(SecretSeal seal, ResourceName deliveryStream) {
 
     public String open(String stored) {
         return seal.openText(deliveryStream.name(), deliveryStream.account(), stored)
-                .orElseThrow(() -> new ApiFailure(
-                        ErrorShape.SERVICE_UNAVAILABLE,
-                        "the endpoint's access key was stored under another sealing file; set it again"));
+                .orElseThrow(StoredSecrets::unreadable);
     }
 }

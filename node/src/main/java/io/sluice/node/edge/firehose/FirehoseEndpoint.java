@@ -29,7 +29,7 @@ public record FirehoseEndpoint(
                 services.parts().binder(FirehoseServiceGrpc.getServiceDescriptor(), ResourceKind.DELIVERY_STREAM);
         ModelBinder ofAws = new ModelBinder(service, model);
         var lifecycle = new DeliveryStreamLifecycle(services, pipes, streams.resources(), destinations, seal);
-        var directory = new DeliveryStreams(streams.resources());
+        var directory = new DeliveryStreams(streams.resources(), pipes);
         var puts = new DirectPuts(streams.resources(), streams.puts());
         var schemas = new SchemaOperations(streams.resources(), destinations);
         ofAws.unary(FirehoseServiceGrpc.getCreateDeliveryStreamMethod(), lifecycle::create);

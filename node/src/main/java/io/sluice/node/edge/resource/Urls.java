@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,11 @@ public final class Urls {
     /** The user, perhaps with a colon and a password; decoded. */
     public static Optional<String> userInfo(URI url) {
         return part(url, 1).map(raw -> URLDecoder.decode(raw.replace("+", "%2B"), StandardCharsets.UTF_8));
+    }
+
+    /** The user and the password as basic authentication sends them. */
+    public static Optional<String> basicLogin(URI url) {
+        return userInfo(url).map(login -> Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }
 
     public static boolean hasPassword(URI url) {

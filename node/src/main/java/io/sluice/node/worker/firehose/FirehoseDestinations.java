@@ -11,6 +11,7 @@ import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.api.v1.HttpDestination;
 import io.sluice.node.edge.firehose.EndpointKeys;
 import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -104,9 +105,11 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
                         && !given.getS3Configuration().hasProcessingConfiguration()
                         && !given.getS3Configuration().hasDataFormatConversionConfiguration(),
                 "Sluice does not support processors or Parquet for an HTTP endpoint.");
+        String stored = given.getEndpointConfiguration().getUrl();
+        Optional<String> url = new StoredSecrets(seal, name.account()).openUrl(stored);
         return new HttpTarget(
-                URI.create(given.getEndpointConfiguration().getUrl()),
-                () -> headers(name, given),
+                URI.create(url.orElseGet(() -> StoredSecrets.shownUrl(stored))),
+                () -> url.map(opened -> headers(name, given)).orElseThrow(StoredSecrets::unreadable),
                 given.getRequestConfiguration().getContentEncoding().equals("GZIP")
                         ? PlainFormat.Compression.GZIP
                         : PlainFormat.Compression.NONE,

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * An endpoint that speaks the delivery protocol of Firehose.
  *
- * @param headers those that every request has; throws if this node cannot unseal the access key
+ * @param headers those that every request has; throws if this node cannot unseal the access key or the URL
  * @param retryFor after so long without a success, batches go under the error prefix
  * @param backsUpAll whether every batch is also written to the bucket
  */

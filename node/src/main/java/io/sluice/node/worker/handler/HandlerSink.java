@@ -3,6 +3,7 @@ package io.sluice.node.worker.handler;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.stream.group.HandlerSecrets;
 import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.worker.handler.RequestFormat.ItemKey;
 import io.sluice.node.worker.outbound.HttpCalls;
@@ -75,16 +76,19 @@ public final class HandlerSink<T> implements Sink<T> {
         }
     }
 
-    public HandlerSink(PipeContext context, HttpCalls calls, HandlerSettings settings, RequestFormat<T> format) {
+    public HandlerSink(
+            PipeContext context,
+            HttpCalls calls,
+            HandlerSettings settings,
+            HandlerSecrets secrets,
+            RequestFormat<T> format) {
         this.context = context;
         this.calls = calls;
         this.settings = settings;
         this.format = format;
-        this.signature =
-                new WebhookSignature(Base64.getDecoder().decode(context.pipe().secret()));
+        this.signature = new WebhookSignature(Base64.getDecoder().decode(secrets.signingKey()));
         this.itemsMax = settings.batchSize();
-        settings.given()
-                .urls()
+        secrets.urls()
                 .forEach(url -> urls.add(new HandlerUrl(URI.create(url), settings.concurrency(), context.nowNanos())));
     }
 

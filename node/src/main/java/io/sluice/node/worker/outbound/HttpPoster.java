@@ -23,9 +23,7 @@ import io.sluice.node.edge.resource.Urls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -112,12 +110,22 @@ public final class HttpPoster implements HttpClient, AutoCloseable {
     CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written) {
         Call call = call(url, headers, body, new ResponseReader(ANSWER_BYTES_MAX, answerTimeout, any -> true));
         var unused = call.written().thenRun(written);
-        return call.result().thenApply(Answer::of);
+        return call.result()
+                .thenApply(EchoedSecrets.of(url, headers)::removeFrom)
+                .thenApply(Answer::of);
     }
 
     @Override
     public Call call(URI url, Map<String, String> headers, byte[] body, Duration timeout, LongPredicate memory) {
-        return call(url, headers, body, new ResponseReader(responseBytesMax, timeout, memory));
+        Call call = call(url, headers, body, new ResponseReader(responseBytesMax, timeout, memory));
+        // The body of a success is data, such as the messages of a remote queue, and must stay as it is.
+        return new Call(
+                call.result()
+                        .thenApply(result -> result.status() / 100 == 2
+                                ? result
+                                : EchoedSecrets.of(url, headers).removeFrom(result)),
+                call.written(),
+                call::abort);
     }
 
     private Call call(URI url, Map<String, String> headers, byte[] body, ResponseReader reader) {
@@ -142,10 +150,7 @@ public final class HttpPoster implements HttpClient, AutoCloseable {
                     + url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1) + "/";
             RequestHeadersBuilder request = RequestHeaders.builder(HttpMethod.POST, target);
             headers.forEach(request::set);
-            Urls.userInfo(url)
-                    .ifPresent(login -> request.set(
-                            "authorization",
-                            "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
+            Urls.basicLogin(url).ifPresent(login -> request.set("authorization", "Basic " + login));
             return client.execute(request.build(), body);
         } catch (IllegalArgumentException e) {
             return HttpResponse.ofFailure(e);

@@ -1,6 +1,7 @@
 package io.sluice.node.worker.topic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.topic.publish.PushPayloads;
 import io.sluice.node.edge.topic.settings.Account;
 import io.sluice.node.edge.topic.settings.PhoneNumbers;
@@ -77,11 +78,14 @@ record MobileSender(SendingTopic topic, Subscriber subscriber) {
             Optional<Map<String, String>> application =
                     new PlatformCredentials(topic.parts().seal()).opened(subscriber.owner(), entries.get(1));
             Optional<ObjectNode> payload = PushPayloads.of(device.platform(), message.payload());
-            if (application.isEmpty() || payload.isEmpty()) {
-                return refused(
-                        payload.isEmpty()
-                                ? "the text for " + device.platform() + " is not a JSON object"
-                                : "PlatformCredential was sealed with another secret");
+            if (payload.isEmpty()) {
+                return refused("the text for " + device.platform() + " is not a JSON object");
+            }
+            if (application.isEmpty()) {
+                return CompletableFuture.completedFuture(Answer.of(
+                        Answer.Verdict.TEMPORARY,
+                        0,
+                        "the application cannot log in, because " + StoredSecrets.UNREADABLE));
             }
             Push push = new Push(
                     device.platform(),

@@ -1,5 +1,7 @@
 package io.sluice.node.edge.stream.group;
 
+import io.sluice.node.edge.keys.StoredSecrets;
+import io.sluice.node.edge.keys.UrlSecrets;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Urls;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -81,7 +83,10 @@ public record HandlerSettings(PipeHandler given, ResourceName source) {
     private void checkUrls(Predicate<URI> allowed) {
         List<String> urls = given.urls();
         require(!urls.isEmpty() && urls.size() <= URLS_MAX, "A handler has 1 to " + URLS_MAX + " URLs.");
-        require(Set.copyOf(urls).size() == urls.size(), "A URL is given twice.");
+        // Two URLs that differ only in their secrets are listed alike.
+        List<String> whole =
+                urls.stream().filter(url -> !UrlSecrets.hasMask(url)).toList();
+        require(Set.copyOf(whole).size() == whole.size(), "A URL is given twice.");
         urls.forEach(url -> checkUrl(url, allowed));
     }
 
@@ -96,9 +101,9 @@ public record HandlerSettings(PipeHandler given, ResourceName source) {
                 origin(text) + " is an internal address, which topics.allowedNetworks does not open.");
     }
 
-    /** A valid URL without its path and query, which may hold a token. */
+    /** A valid or a stored URL without its path and query, which may hold a token. */
     public static String origin(String url) {
-        URI parsed = URI.create(url);
+        URI parsed = URI.create(StoredSecrets.shownUrl(url));
         return parsed.getScheme() + "://" + parsed.getRawAuthority();
     }
 

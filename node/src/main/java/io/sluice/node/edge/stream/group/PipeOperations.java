@@ -19,6 +19,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.filter.InvalidFilterException;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -80,19 +81,29 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 .thenApply(done -> UpdatePipeResponse.getDefaultInstance());
     }
 
-    /** A caller may send back the secret that it has listed, which needs no newer format. */
+    /** A caller may send back the secret that it has listed, which needs no newer format, and masked URLs. */
     private CompletableFuture<ConsumerCommand> updating(ApiCall call, LocatedResource source, StreamPipe given) {
-        Pipe wanted = stored(source, given);
-        if (given.getSigningSecret().isEmpty()) {
-            return CompletableFuture.completedFuture(new ConsumerCommand.UpdatePipe(wanted, false));
+        return services.pipes(call).thenApply(all -> {
+            Optional<Pipe> before = all.stream()
+                    .filter(pipe ->
+                            pipe.source().equals(source.id()) && pipe.name().equals(given.getPipeName()))
+                    .findFirst();
+            Pipe wanted =
+                    stored(source, before.map(pipe -> unmasked(given, pipe)).orElse(given));
+            boolean keepsSecret = given.getSigningSecret().isEmpty()
+                    || before.map(Pipe::secret).equals(Optional.of(wanted.secret()));
+            return new ConsumerCommand.UpdatePipe(wanted, !keepsSecret);
+        });
+    }
+
+    private StreamPipe unmasked(StreamPipe given, Pipe before) {
+        if (!given.hasHandler()) {
+            return given;
         }
-        return services.pipes(call)
-                .thenApply(all -> new ConsumerCommand.UpdatePipe(
-                        wanted,
-                        all.stream()
-                                .noneMatch(pipe -> pipe.source().equals(source.id())
-                                        && pipe.name().equals(wanted.name())
-                                        && pipe.secret().equals(wanted.secret()))));
+        List<String> urls = HandlerSecrets.unmasked(given.getHandler().getUrlsList(), before, shared.seal());
+        return given.toBuilder()
+                .setHandler(given.getHandler().toBuilder().clearUrls().addAllUrls(urls))
+                .build();
     }
 
     CompletableFuture<SetPipePausedResponse> setPaused(ApiCall call, SetPipePausedRequest request) {
@@ -247,7 +258,9 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
         return StreamErrors.expect(Reply.class, reply, source);
     }
 
-    private static Pipe stored(LocatedResource source, StreamPipe given) {
+    private Pipe stored(LocatedResource source, StreamPipe given) {
+        StoredSecrets secrets = new StoredSecrets(shared.seal(), source.name().account());
+        int format = services.routing().format(TabletId.CATALOG);
 
         return new Pipe(
                 source.id(),
@@ -257,8 +270,11 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 given.getQueueName(),
                 given.getFilterPolicy(),
                 source.name().kind() == ResourceKind.QUEUE,
-                handler(given),
-                Base64.getEncoder().encodeToString(secret(given)),
+                handler(given)
+                        .map(handler -> handler.withUrls(handler.urls().stream()
+                                .map(url -> secrets.storeUrl(url, format))
+                                .toList())),
+                secrets.store(Base64.getEncoder().encodeToString(secret(given)), format),
                 given.getPaused(),
                 "",
                 Optional.empty(),
@@ -294,7 +310,10 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                         given.getDeadLetterQueue()));
     }
 
-    private static StreamPipe shown(Pipe pipe, boolean withSecret) {
+    private StreamPipe shown(Pipe pipe, boolean withSecrets) {
+        Optional<HandlerSecrets> secrets = withSecrets
+                ? Optional.of(HandlerSecrets.of(pipe, shared.seal()).orElseThrow(StoredSecrets::unreadable))
+                : Optional.empty();
         StreamPipe.Builder shown = StreamPipe.newBuilder()
                 .setPipeName(pipe.name())
                 .setQueueName(pipe.queueName())
@@ -302,9 +321,13 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 .setPaused(pipe.paused())
                 .setLastError(pipe.lastError());
         pipe.handler()
-                .ifPresent(handler -> shown.setSigningSecret(withSecret ? "whsec_" + pipe.secret() : "")
+                .ifPresent(handler -> shown.setSigningSecret(secrets.map(opened -> "whsec_" + opened.signingKey())
+                                .orElse(""))
                         .getHandlerBuilder()
-                        .addAllUrls(handler.urls())
+                        .addAllUrls(secrets.map(HandlerSecrets::urls)
+                                .orElseGet(() -> handler.urls().stream()
+                                        .map(StoredSecrets::shownUrl)
+                                        .toList()))
                         .setFormat(handler.format())
                         .setContentType(handler.contentType())
                         .setBatchSize(handler.batchSize())

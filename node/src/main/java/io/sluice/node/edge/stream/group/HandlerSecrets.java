@@ -1,0 +1,54 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
+import io.sluice.node.edge.keys.UrlSecrets;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeHandler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The URLs and the signing key of a handler, in the clear.
+ *
+ * @param signingKey in base64
+ */
+public record HandlerSecrets(List<String> urls, String signingKey) {
+    /** Empty if one was sealed under another file. */
+    public static Optional<HandlerSecrets> of(Pipe pipe, SecretSeal seal) {
+        StoredSecrets secrets = new StoredSecrets(seal, pipe.account());
+        List<String> stored = storedUrls(pipe);
+        List<String> urls =
+                stored.stream().flatMap(url -> secrets.openUrl(url).stream()).toList();
+        return secrets.open(pipe.secret())
+                .filter(any -> urls.size() == stored.size())
+                .map(key -> new HandlerSecrets(urls, key));
+    }
+
+    /** Replaces each URL that a caller has sent back as it was listed by the one that it stands for. */
+    static List<String> unmasked(List<String> given, Pipe before, SecretSeal seal) {
+        List<String> left = new ArrayList<>(storedUrls(before));
+        StoredSecrets secrets = new StoredSecrets(seal, before.account());
+        List<String> urls = new ArrayList<>();
+        for (String url : given) {
+            Optional<String> stored = left.stream()
+                    .filter(one -> UrlSecrets.hasMask(url)
+                            && StoredSecrets.shownUrl(one).equals(url))
+                    .findFirst();
+            stored.ifPresent(left::remove);
+            urls.add(stored.map(one -> secrets.openUrl(one).orElseThrow(StoredSecrets::unreadable))
+                    .orElse(url));
+        }
+        return urls;
+    }
+
+    private static List<String> storedUrls(Pipe pipe) {
+        return pipe.handler().map(PipeHandler::urls).orElse(List.of());
+    }
+
+    @Override
+    public String toString() {
+        return "HandlerSecrets";
+    }
+}
