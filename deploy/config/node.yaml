@@ -285,10 +285,10 @@ access:
   # nodes the same file, or use each root key only with its own node. Empty: root.key in dataDir.
   rootKeyFile: ""
 
-  # File with the secret that encrypts the secrets of access keys in the log, on disk and in snapshots: at least 32
-  # bytes, the same on every node. Keep it as long as keys exist that were created with it. A line end after the secret
-  # is ignored. Empty: the secrets are stored unencrypted unless encryption at rest is active; a hash is not enough to
-  # verify AWS signatures.
+  # File with the secret that all nodes share: at least 32 random bytes. It encrypts stored secrets, such as those of
+  # access keys, and nodes prove themselves to each other with it. No backup contains it, so keep a copy. A line end
+  # after the secret is ignored. Empty: sealing.key in dataDir, which a single node creates; a node with other members
+  # does not start without it. Development mode needs none.
   sealingFile: ""
 
   # Maximum difference between the time of an AWS signature and this node's clock, 1s to 1h.
@@ -328,9 +328,9 @@ http:
   # port. The node ignores these headers from any other address.
   trustedProxies: []
 
-  # Metrics name the queues, topics and streams of every account. With true, and where access keys are required,
-  # /metrics needs "Authorization: Bearer ID:SECRET" of a key that allows sluice:GetMetrics.
-  metricsNeedKey: false
+  # Metrics name the queues, topics and streams of every account. So where access keys are required, /metrics needs
+  # "Authorization: Bearer ID:SECRET" of a key that allows sluice:GetMetrics, and false is refused.
+  metricsNeedKey: true
 
   # Whether this port serves the console, and with it the gRPC API as JSON, administration included.
   console: true
@@ -372,8 +372,8 @@ tls:
   peerKeyFile: ""
 
   # CA certificates of the cluster: a PEM file. Nodes authenticate each other with certificates signed by this CA, on
-  # the peer and Raft ports. Empty: traffic between nodes is not encrypted; if certificateFile is set, the node then
-  # starts only if bindAddress is loopback.
+  # the peer and Raft ports. Empty: they use TLS with a key that they derive from access.sealingFile, or no TLS in
+  # development mode.
   peerCaFile: ""
 
   # How often the node checks these files for changes, 100ms to 1d.

@@ -29,12 +29,14 @@ writable_archive_folder() {
 
 # The temporary node must see none of the settings that the variables hold for the real one.
 scratch_sluice() {
-    env -i "PATH=$PATH" "JAVA_HOME=${JAVA_HOME:-}" "NEW_ARCHIVES=$scratch" "${self%/*}/sluice" --data "$scratch/data" "$@"
+    env -i "PATH=$PATH" "JAVA_HOME=${JAVA_HOME:-}" "NEW_ARCHIVES=$scratch" "SLUICE_CREDENTIALS_FILE=${key_file:-}" \
+        "${self%/*}/sluice" --data "$scratch/data" "$@"
 }
 
-# Runs a temporary node on loopback, whose JVM writes the archive when it stops.
+# Runs a temporary node on loopback, whose JVM writes the archive when it stops. It runs as the owner of the real node,
+# or as root, so it demands keys of the other users of the machine.
 write_archive() {
-    local folder file port=$((20000 + RANDOM % 10000)) call='Action=SendMessage&QueueUrl=warm-up&MessageBody=x'
+    local folder file key_file='' port=$((20000 + RANDOM % 10000)) call='Action=SendMessage&QueueUrl=warm-up&MessageBody=x'
     if file=$(archives=${node_jar%/*} find_archive); then
         echo "$file is up to date"
         return
@@ -46,8 +48,11 @@ write_archive() {
     echo "writing the class archive, with a temporary node" >&2
     scratch=$(mktemp -d)
     trap 'scratch_sluice down >/dev/null; rm -rf "$scratch"' EXIT
-    scratch_sluice up --nodes 1 --port $port >/dev/null
+    scratch_sluice up --nodes 1 --port $port --access keys >/dev/null
+    scratch_sluice key create warm-up --allow '*' | sed -n 's/.*SLUICE_CREDENTIALS=//p' >"$scratch/key"
+    key_file=$scratch/key
     scratch_sluice apply "$launcher/warm-up.yaml" >/dev/null
+    scratch_sluice send warm-up x >/dev/null
     { printf 'GET /?%s HTTP/1.0\r\n\r\n' "$call" >&0 && read -rt 10; } <>"/dev/tcp/127.0.0.1/$((port + 1))"
     scratch_sluice down >/dev/null
     [[ $folder == "$archives" ]] || rm -f "$scratch/${cli_archive##*/}" # the command line would not look there

@@ -80,6 +80,10 @@ public record ClusterPlan(
                 .with(ROOT_KEY, rootKey.toAbsolutePath().toString());
     }
 
+    boolean needsKeys() {
+        return settings.containsKey(ROOT_KEY);
+    }
+
     /** The same on hosts of a network whose links can fail. */
     public ClusterPlan on(TestNetwork hosts) {
         return new ClusterPlan(nodes, heapMegabytes, settings, dataDirectories, tls, Optional.of(hosts), program);

@@ -32,7 +32,11 @@ public final class Metrics {
         for (NodeProcess node : cluster.nodes()) {
             URI address = URI.create(cluster.httpAddress(node) + "/metrics");
             try {
-                CLIENT.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
+                CLIENT.send(
+                                HttpRequest.newBuilder(address)
+                                        .header("Authorization", "Bearer " + cluster.bearer())
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofString())
                         .body()
                         .lines()
                         .filter(line -> !line.startsWith("#"))

@@ -31,6 +31,13 @@ public final class NodeProcess {
     /** Zero unless a test sets it, because few tests need a warm node. */
     public static final String WARM_UP_MAX = "SLUICE_WARM_UP_MAX";
 
+    /** Set for nodes with access keys, unless a test sets it. Empty for the node's own default. */
+    public static final String SEALING_FILE = "SLUICE_ACCESS_SEALING_FILE";
+
+    /** The same for all clusters, so that one can restore the backup of another. */
+    public static final Path SEALING_KEY =
+            Path.of("src/test/resources/sealing.txt").toAbsolutePath();
+
     /** As the launcher starts a node. */
     private static final List<String> JVM =
             List.of("@" + Path.of("../deploy/launcher/node.options").toAbsolutePath(), "-Xms48m");
@@ -61,6 +68,9 @@ public final class NodeProcess {
         this.log = directory.resolve(member.id() + ".log");
         Map<String, String> all = new TreeMap<>(plan.settings());
         all.putIfAbsent(WARM_UP_MAX, "0s");
+        if (plan.needsKeys()) {
+            all.putIfAbsent(SEALING_FILE, SEALING_KEY.toString());
+        }
         if (plan.tls()) {
             all.putAll(Certificates.in(directory).settings(member.id()));
         }

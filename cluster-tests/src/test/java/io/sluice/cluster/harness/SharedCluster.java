@@ -20,7 +20,6 @@ public enum SharedCluster {
             case WITH_KEYS ->
                 ClusterPlan.ofThree()
                         .withKeys(AccessKeys.rootKey())
-                        .with("SLUICE_HTTP_METRICS_NEED_KEY", "true")
                         .with(
                                 "SLUICE_FIREHOSE_BUCKETS",
                                 "[{name: unmounted, location: /nonexistent, accounts: [515151515151, 565656565656]}]")

@@ -55,7 +55,7 @@ record AccessSetup(
             throws StartException {
         AccessSettings settings = config.access();
         Caller anybody = Caller.development(edge.account());
-        SecretSeal seal = seal(settings, random).with(running.cipher());
+        SecretSeal seal = seal(config, random).with(running.cipher());
         if (mode(settings.mode(), config.bindAddress()) == AccessMode.DEVELOPMENT) {
             return new AccessSetup(
                     AccessMode.DEVELOPMENT,
@@ -112,12 +112,36 @@ record AccessSetup(
         }
     }
 
-    private static SecretSeal seal(AccessSettings settings, SecureRandom random) throws StartException {
-        if (settings.sealingFile().isEmpty()) {
+    static boolean needsKeys(NodeConfig config) {
+        return mode(config.access().mode(), config.bindAddress()) == AccessMode.KEYS;
+    }
+
+    /** The configured file. With access keys there always is one, by default in the data directory. */
+    static Optional<Path> sealingFile(NodeConfig config) {
+        String configured = config.access().sealingFile();
+        return configured.isEmpty()
+                ? Optional.of(config.dataDir().resolve("sealing.key")).filter(file -> needsKeys(config))
+                : Optional.of(Path.of(configured));
+    }
+
+    /** Refuses metrics that anybody could read on a node that demands keys. */
+    static void requireClosedMetrics(NodeConfig config) throws StartException {
+        if (needsKeys(config) && !config.http().metricsNeedKey()) {
+            throw new StartException(
+                    ExitCode.CONFIG,
+                    "http.metricsNeedKey cannot be false where callers need keys, because metrics name the resources of"
+                            + " all accounts: delete the setting, and give the scraper a key with sluice:GetMetrics",
+                    null);
+        }
+    }
+
+    private static SecretSeal seal(NodeConfig config, SecureRandom random) throws StartException {
+        Optional<Path> file = sealingFile(config);
+        if (file.isEmpty()) {
             return SecretSeal.none();
         }
         try {
-            return SecretSeal.underFile(Path.of(settings.sealingFile()), random);
+            return SecretSeal.underFile(file.get(), random);
         } catch (IOException e) {
             throw new StartException(ExitCode.UNAVAILABLE, "access.sealingFile: " + e.getMessage(), e);
         }

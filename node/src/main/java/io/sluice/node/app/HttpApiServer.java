@@ -94,6 +94,7 @@ final class HttpApiServer implements AutoCloseable {
     private final Preparation preparation;
 
     /**
+     * @param needsKeys whether callers need a key, which they then also do for the metrics
      * @param tls empty to serve plaintext
      * @param alive reasons why the process must be restarted; empty while it is healthy
      * @param ready whether the node is ready to serve requests
@@ -101,6 +102,7 @@ final class HttpApiServer implements AutoCloseable {
     HttpApiServer(
             List<InetSocketAddress> addresses,
             HttpSettings settings,
+            boolean needsKeys,
             Optional<EdgeTls> tls,
             PrometheusMeterRegistry registry,
             Supplier<List<String>> alive,
@@ -134,7 +136,7 @@ final class HttpApiServer implements AutoCloseable {
                 .disableServerHeader()
                 // Each response sets its own Date header: the library's format does not conform to HTTP.
                 .disableDateHeader()
-                .service("/metrics", settings.metricsNeedKey() ? withKey(scrape) : withoutKey(scrape))
+                .service("/metrics", needsKeys ? withKey(scrape) : withoutKey(scrape))
                 .service("/healthz", offLoop(() -> verdict("live", alive.get(), List.of())))
                 .service("/readyz", offLoop(() -> verdict("ready", ready.reasons(), ready.notices())))
                 .service(

@@ -5,6 +5,7 @@ import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.recovery.LastCopy;
+import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.storage.file.StoreFailure;
 import java.io.FileDescriptor;
@@ -63,6 +64,9 @@ public final class Main {
             if (arguments.action() == Arguments.Action.CHECK_CONFIG) {
                 ProviderSetup.read(config.topics(), AccessMode.KEYS);
                 IssuerSetup.of(config.access().issuers(), Runnable::run);
+                AccessSetup.requireClosedMetrics(config);
+                PeerSetup.requireSealingFile(
+                        config, new FormerMembers(arguments.config(), NodeSettings.members(config)));
             }
         } catch (IllegalArgumentException senseless) {
             err.println("sluice-node: " + senseless.getMessage());

@@ -122,10 +122,12 @@ final class Node {
     private void start(List<InetAddress> apis, Use use, Preparation preparation) throws StartException {
         long began = System.nanoTime();
         writeHealthFile();
-        NodeTls tls = certificates(bindAddress());
+        AccessSetup.requireClosedMetrics(config);
+        NodeTls tls = certificates();
         DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId());
         shutdown.add("data-dir", dataDir::close);
         ScratchLoad.deleteLeftovers(config);
+        PeerSetup peers = PeerSetup.of(config, members, formerMembers, tls.peers(), readiness);
         NodeKeys keys = loadKeys(dataDir);
         measure(dataDir);
 
@@ -134,7 +136,7 @@ final class Node {
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(apis, tls.edge(), preparation);
         NativeLibrary.load(dataDir.path());
-        recover(dataDir, new RestoreNetwork(config.bindAddress(), tls.peers()));
+        recover(dataDir, new RestoreNetwork(config.bindAddress(), peers.tls()));
         boolean restarted = Files.exists(dataDir.path().resolve("raft"));
         if (use == Use.ALONE) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
@@ -144,7 +146,7 @@ final class Node {
                 config,
                 members,
                 formerMembers,
-                tls.peers(),
+                peers.tls(),
                 dataDir.path(),
                 keys,
                 status -> fitness.addTo(status.setWarmingUp(warmUp.isRunning())),
@@ -155,7 +157,8 @@ final class Node {
                 shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start(use == Use.SCRATCH);
-        watchFitness(fitness, new PeerLinks(members, tls.peers()), running);
+        watchFitness(fitness, new PeerLinks(members, peers.tls()), running);
+        peers.followUpgrade(running);
         watchKeys(keys, running);
         addListedMembers(running);
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
@@ -314,16 +317,9 @@ final class Node {
         }
     }
 
-    private NodeTls certificates(InetAddress bind) throws StartException {
+    private NodeTls certificates() throws StartException {
         TlsSettings settings = config.tls();
-        if (!bind.isLoopbackAddress() && settings.servesClients() && !settings.servesPeers()) {
-            throw new StartException(
-                    ExitCode.CONFIG,
-                    "tls.certificateFile encrypts client traffic, but nodes would forward it in the clear over "
-                            + config.bindAddress() + ": set tls.peerCaFile to the CA of the nodes' certificates",
-                    null);
-        }
-        if (!bind.isLoopbackAddress() && settings.servesPeers() && !settings.servesClients()) {
+        if (!bindAddress().isLoopbackAddress() && !settings.servesClients()) {
             LOG.atWarn()
                     .addKeyValue("bindAddress", config.bindAddress())
                     .log("traffic between nodes is encrypted, client traffic is not: set tls.certificateFile");
@@ -341,7 +337,14 @@ final class Node {
                 .map(address -> new InetSocketAddress(address, config.self().httpPort()))
                 .toList();
         HttpApiServer http = new HttpApiServer(
-                addresses, config.http(), tls, registry, Liveness::deadlockedThreads, readiness, preparation);
+                addresses,
+                config.http(),
+                AccessSetup.needsKeys(config),
+                tls,
+                registry,
+                Liveness::deadlockedThreads,
+                readiness,
+                preparation);
         http.start();
         shutdown.add("http", http::close);
         return http;
@@ -349,7 +352,7 @@ final class Node {
 
     private String tlsWords() {
         String clients = config.tls().servesClients() ? "clients" : "";
-        String peers = config.tls().servesPeers() ? "peers" : "";
+        String peers = config.tls().servesPeers() || AccessSetup.needsKeys(config) ? "peers" : "";
         String both = clients + (clients.isEmpty() || peers.isEmpty() ? "" : "+") + peers;
         return both.isEmpty() ? "none" : both;
     }

@@ -179,6 +179,9 @@ public final class Format {
     /** A topic's archive keeps what a running replay has not delivered yet. */
     public static final int WHOLE_REPLAYS = SIXTEENTH;
 
+    /** No member can run a release that has no TLS between nodes, so a node with access keys always demands it. */
+    public static final int AUTHENTICATED_PEERS = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

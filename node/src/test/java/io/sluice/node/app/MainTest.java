@@ -52,15 +52,26 @@ class MainTest {
     }
 
     @Test
-    void clientsOverTlsAndPeersInTheClearIsNoSecret() throws IOException {
+    void aClusterWithKeysDoesNotStartWithoutASharedSecret() throws IOException {
+        Path config = Files.writeString(
+                directory.resolve("node.yaml"), "dataDir: " + directory.resolve("data") + "\naccess: {mode: keys}\n");
+
+        assertThat(run("--check-config", "--config", config.toString())).hasValue(78);
+        assertThat(run("--config", config.toString())).hasValue(78);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("name it in access.sealingFile");
+        assertThat(directory.resolve("data/sealing.key")).doesNotExist();
+    }
+
+    @Test
+    void metricsCannotBeOpenedWhereCallersNeedKeys() throws IOException {
         Path config = Files.writeString(
                 directory.resolve("node.yaml"),
-                "bindAddress: 0.0.0.0\ndataDir: " + directory.resolve("data")
-                        + "\ntls: {certificateFile: n1.pem, keyFile: n1.key}\n");
+                "dataDir: " + directory.resolve("data") + "\naccess: {mode: keys}\nhttp: {metricsNeedKey: false}\n");
 
         assertThat(run("--config", config.toString())).hasValue(78);
 
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("tls.peerCaFile", "in the clear");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("http.metricsNeedKey", "sluice:GetMetrics");
     }
 
     @ParameterizedTest

@@ -34,6 +34,7 @@ final class TestHttpServer implements AutoCloseable {
         this.face = new HttpApiServer(
                 List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
                 settings,
+                false,
                 tls,
                 registry,
                 sickness::get,

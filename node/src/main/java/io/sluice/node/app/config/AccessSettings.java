@@ -9,7 +9,8 @@ import java.util.List;
  * @param mode who may call; {@code auto} allows anybody on loopback and requires access keys elsewhere
  * @param rootKeyFile file with the root key, which creates the first access keys; empty for {@code root.key} in the
  *     data directory
- * @param sealingFile file with the secret that encrypts the secrets of access keys; empty to store them unencrypted
+ * @param sealingFile file with the secret that the nodes share; empty for {@code sealing.key} in the data directory,
+ *     and in development mode for none
  * @param clockSkewMax maximum difference between the time of a signature and this node's clock
  * @param issuers whose tokens can assume roles
  */

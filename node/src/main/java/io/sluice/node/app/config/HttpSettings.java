@@ -10,7 +10,7 @@ import java.util.List;
  * @param requestTimeout time limit to receive a request, and to scrape all metrics
  * @param connectionsMax maximum number of open connections; further ones are closed at once
  * @param trustedProxies addresses and ranges of proxies whose X-Forwarded headers are trusted
- * @param metricsNeedKey whether {@code /metrics} asks for an access key
+ * @param metricsNeedKey false is refused wherever callers need keys, and {@code /metrics} then needs one too
  * @param console whether the port serves the console, and the gRPC API as JSON
  */
 public record HttpSettings(
@@ -34,6 +34,6 @@ public record HttpSettings(
     }
 
     static HttpSettings defaults() {
-        return new HttpSettings(Duration.ofSeconds(10), 16_384, List.of(), false, true);
+        return new HttpSettings(Duration.ofSeconds(10), 16_384, List.of(), true, true);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param clientScopes what holders of client certificates may do; only the first entry that matches a name applies
  * @param peerCertificateFile certificate for other nodes; empty to use {@code certificateFile}
  * @param peerKeyFile its private key; empty to use {@code keyFile}
- * @param peerCaFile the cluster's own certificate authority; empty for plaintext between nodes
+ * @param peerCaFile the cluster's own certificate authority; empty if nodes derive their key from the sealing file
  * @param checkInterval how often the files are checked for changes
  */
 public record TlsSettings(
@@ -84,7 +84,7 @@ public record TlsSettings(
         return !certificateFile.isEmpty();
     }
 
-    /** True if nodes communicate over TLS. */
+    /** True if nodes show each other the certificates of an authority. */
     public boolean servesPeers() {
         return !peerCaFile.isEmpty();
     }

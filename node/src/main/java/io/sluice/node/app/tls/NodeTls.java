@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.raft.api.PeerTls;
+import io.sluice.node.raft.api.PlaintextWindow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,9 +91,10 @@ public final class NodeTls implements AutoCloseable {
         return edge;
     }
 
-    /** TLS between nodes; empty for plaintext. */
+    /** TLS between nodes with the certificates of an authority; empty if there is none. */
     public Optional<PeerTls> peers() {
-        return peers.map(material -> new PeerTls(material.keys(), material.trust()));
+        return peers.map(
+                material -> new PeerTls(material.keys(), material.trust(), new PlaintextWindow(System::nanoTime)));
     }
 
     /** Starts to check the files periodically, and registers gauges for expiry and unusable files. */

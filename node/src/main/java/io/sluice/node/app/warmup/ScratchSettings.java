@@ -49,7 +49,6 @@ record ScratchSettings(String name, String secret, List<NodeConfig> nodes, Optio
             Map.entry("SLUICE_EDGE_STOP_TIME", "0ms"),
             Map.entry("SLUICE_EDGE_CONNECTIONS_MAX", "16"),
             Map.entry("SLUICE_HTTP_CONNECTIONS_MAX", "16"),
-            Map.entry("SLUICE_HTTP_METRICS_NEED_KEY", "true"),
             Map.entry("SLUICE_HTTP_CONSOLE", "false"));
 
     static Path directory(NodeConfig real) {
@@ -72,6 +71,8 @@ record ScratchSettings(String name, String secret, List<NodeConfig> nodes, Optio
             Path rootKey = Files.writeString(directory.resolve("root.key"), name + ":" + secret);
             variables.put("SLUICE_ACCESS_MODE", "keys");
             variables.put("SLUICE_ACCESS_ROOT_KEY_FILE", rootKey.toString());
+            Path sealing = Files.writeString(directory.resolve("sealing.key"), randomHex(32));
+            variables.put("SLUICE_ACCESS_SEALING_FILE", sealing.toString());
         }
         Optional<ScratchCertificate> certificate = addTls(real, directory, variables);
         List<NodeConfig> nodes = new ArrayList<>();

@@ -3,14 +3,13 @@ package io.sluice.node.cluster.peer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
-import io.netty.handler.ssl.SslContext;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.raft.link.PeerHandshakes;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.PeerServiceGrpc;
 import io.sluice.peer.v1.RestoreServiceGrpc;
@@ -60,11 +59,10 @@ public final class PeerLink implements AutoCloseable {
     private volatile @Nullable PeerStream connection;
     private long correlationAtLastCheck;
 
-    PeerLink(NodeAddress address, Optional<SslContext> tls) {
+    PeerLink(NodeAddress address, Optional<PeerHandshakes> tls) {
         this.address = address;
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.peerPort());
-        tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
-        this.channel = builder.directExecutor()
+        this.channel = PeerHandshakes.channel(address.host(), address.peerPort(), tls)
+                .directExecutor()
                 .disableRetry()
                 .intercept(new TargetNodeCheck(address.node()).onCalls())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)

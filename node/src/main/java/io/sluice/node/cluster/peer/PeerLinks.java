@@ -1,10 +1,9 @@
 package io.sluice.node.cluster.peer;
 
-import io.netty.handler.ssl.SslContext;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.PeerTls;
-import io.sluice.node.raft.link.PeerContexts;
+import io.sluice.node.raft.link.PeerHandshakes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,13 +11,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The connections to all other nodes, which follow the members and their addresses. */
 public final class PeerLinks implements AutoCloseable {
     private final Members members;
-    private final Optional<SslContext> tls;
+    private final Optional<PeerHandshakes> tls;
     private final Map<NodeId, PeerLink> links = new ConcurrentHashMap<>();
 
     /** Links connect on first use. */
     public PeerLinks(Members members, Optional<PeerTls> tls) {
         this.members = members;
-        this.tls = tls.map(PeerContexts::client);
+        this.tls = tls.map(PeerHandshakes::new);
     }
 
     public PeerLink to(NodeId node) {

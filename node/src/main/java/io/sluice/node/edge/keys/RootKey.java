@@ -3,15 +3,9 @@ package io.sluice.node.edge.keys;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.file.SavedText;
-import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -34,9 +28,7 @@ public final class RootKey {
      * @throws IOException if the file cannot be read or created, or does not hold a key
      */
     public static CachedKey of(Path file, String account, SecureRandom random) throws IOException {
-        if (!Files.exists(file)) {
-            make(file, random);
-        }
+        SecretFiles.createIfMissing(file, "root:", random);
         String content = SavedText.read(file, FILE_BYTES_MAX).strip();
         if (!CONTENT.matcher(content).matches()) {
             throw new IOException(
@@ -47,33 +39,5 @@ public final class RootKey {
         return new CachedKey(
                 new Identity(account, "root", content.substring(0, colon), administration, false),
                 content.substring(colon + 1).getBytes(StandardCharsets.US_ASCII));
-    }
-
-    /**
-     * Writes a temporary file and links it, so that nodes that share the path and start together all read the same,
-     * complete key.
-     */
-    private static void make(Path file, SecureRandom random) throws IOException {
-        Path aside = file.resolveSibling(
-                file.getFileName() + "." + ProcessHandle.current().pid());
-        boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] owners = posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-        Files.deleteIfExists(aside);
-        Files.createFile(aside, owners);
-        try {
-            Files.writeString(
-                    aside, "root:" + NewKeys.secret(random) + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.createLink(file, aside);
-            SmallFile.syncFolderOf(file);
-        } catch (FileAlreadyExistsException another) {
-            // Another node on this machine created the file first; its key is used.
-            return;
-        } finally {
-            Files.deleteIfExists(aside);
-        }
     }
 }

@@ -31,11 +31,13 @@ public final class SecretSeal {
     /** Minimum length of a sealing secret in bytes. */
     public static final int SEALING_BYTES_MIN = 32;
 
+    private static final String TOO_SHORT = "a sealing secret has at least " + SEALING_BYTES_MIN + " bytes";
     private static final int FILE_BYTES_MAX = 1 << 20;
     private static final String CIPHER = "AES/GCM/NoPadding";
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final byte[] PURPOSE = "sluice access keys, 1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PURPOSE_OF_NODES = "sluice nodes, 1".getBytes(StandardCharsets.US_ASCII);
 
     /** The first key encrypts; all are tried for decryption. Empty without a sealing secret. */
     private final List<SecretKeySpec> keys;
@@ -74,6 +76,22 @@ public final class SecretSeal {
         }
     }
 
+    /**
+     * The 32 bytes from which nodes derive their key for each other. They are the same for all files with which nodes
+     * can open each other's secrets, and reveal nothing about the key that seals those.
+     */
+    public static byte[] secretOfNodes(Path file) throws IOException {
+        byte[] content = SavedText.bytes(file, FILE_BYTES_MAX);
+        if (content.length < SEALING_BYTES_MIN) {
+            throw new IOException(file + ": " + TOO_SHORT);
+        }
+        byte[] secret = spellings(file, content).stream()
+                .filter(bytes -> bytes.length > 0)
+                .findFirst()
+                .orElse(content);
+        return derived(secret, PURPOSE_OF_NODES);
+    }
+
     private static List<byte[]> spellings(Path file, byte[] content) {
         try {
             String text = SavedText.decode(file, content).stripTrailing();
@@ -88,21 +106,21 @@ public final class SecretSeal {
 
     private static SecretSeal under(byte[] sealingSecret, List<byte[]> spellings, SecureRandom random) {
         if (sealingSecret.length < SEALING_BYTES_MIN) {
-            throw new IllegalArgumentException("a sealing secret has at least " + SEALING_BYTES_MIN + " bytes");
+            throw new IllegalArgumentException(TOO_SHORT);
         }
         return new SecretSeal(
                 Stream.concat(Stream.of(sealingSecret), spellings.stream().filter(bytes -> bytes.length > 0))
-                        .map(SecretSeal::derived)
+                        .map(secret -> new SecretKeySpec(derived(secret, PURPOSE), "AES"))
                         .distinct()
                         .toList(),
                 random);
     }
 
-    private static SecretKeySpec derived(byte[] sealingSecret) {
+    private static byte[] derived(byte[] sealingSecret, byte[] purpose) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(sealingSecret, "HmacSHA256"));
-            return new SecretKeySpec(mac.doFinal(PURPOSE), "AES");
+            return mac.doFinal(purpose);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has HMAC-SHA-256", e);
         }

@@ -8,7 +8,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -17,7 +16,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import javax.net.ssl.SSLParameters;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +63,11 @@ final class FrameConnection extends Frames implements Connection {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel opened) {
-                        route.tls().ifPresent(tls -> opened.pipeline().addLast(tlsHandler(tls, opened)));
+                        route.tls()
+                                .ifPresent(tls -> tls.call(
+                                        opened,
+                                        route.address().host(),
+                                        route.address().peerPort()));
                         opened.pipeline().addLast(new Handshake());
                     }
                 })
@@ -76,15 +78,6 @@ final class FrameConnection extends Frames implements Connection {
                 connect(addresses, done.cause());
             }
         });
-    }
-
-    private SslHandler tlsHandler(SslContext tls, Channel opened) {
-        SslHandler handler = tls.newHandler(
-                opened.alloc(), route.address().host(), route.address().peerPort());
-        SSLParameters parameters = handler.engine().getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        handler.engine().setSSLParameters(parameters);
-        return handler;
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
@@ -23,10 +22,9 @@ final class GrpcConnection implements Connection {
 
     GrpcConnection(Route route, Listener listener) {
         this.listener = listener;
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(
-                route.address().host(), route.address().raftPort());
-        route.tls().ifPresentOrElse(builder::sslContext, builder::usePlaintext);
-        this.channel = builder.executor(route.loop())
+        this.channel = PeerHandshakes.channel(
+                        route.address().host(), route.address().raftPort(), route.tls())
+                .executor(route.loop())
                 .eventLoopGroup(route.loop())
                 .channelType(LinkThreads.socketType())
                 .proxyDetector(target -> null)

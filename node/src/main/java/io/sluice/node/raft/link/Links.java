@@ -1,6 +1,5 @@
 package io.sluice.node.raft.link;
 
-import io.netty.handler.ssl.SslContext;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftPeers;
@@ -28,7 +27,7 @@ public final class Links implements AutoCloseable {
 
     private final RaftConfig config;
     private final LinkThreads threads;
-    private final Optional<SslContext> tls;
+    private final Optional<PeerHandshakes> tls;
     private final long ticksPerHeartbeat;
     private final long tickMillis;
     private final Map<Key, Link> links = new ConcurrentHashMap<>();
@@ -43,7 +42,7 @@ public final class Links implements AutoCloseable {
     public Links(RaftConfig config, LinkThreads threads) {
         this.config = config;
         this.threads = threads;
-        this.tls = config.tls().map(PeerContexts::client);
+        this.tls = config.tls().map(PeerHandshakes::new);
         long heartbeatMillis = Math.max(1, config.electionMin().toMillis() / 2);
         this.ticksPerHeartbeat = (heartbeatMillis + TICK_MILLIS_MAX - 1) / TICK_MILLIS_MAX;
         this.tickMillis = heartbeatMillis / ticksPerHeartbeat;

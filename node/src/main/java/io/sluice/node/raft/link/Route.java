@@ -1,10 +1,9 @@
 package io.sluice.node.raft.link;
 
 import io.netty.channel.EventLoop;
-import io.netty.handler.ssl.SslContext;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.RaftPeers;
 import java.util.Optional;
 
 /** Where one connection leads, and the event loop that runs it. */
-record Route(PeerId peer, RaftPeers.Address address, Traffic traffic, EventLoop loop, Optional<SslContext> tls) {}
+record Route(PeerId peer, RaftPeers.Address address, Traffic traffic, EventLoop loop, Optional<PeerHandshakes> tls) {}

@@ -10,7 +10,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.Future;
@@ -27,11 +26,11 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     private static final long NEVER_DAYS = 36_500;
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
-    private final Optional<SslContext> tls;
+    private final Optional<PeerHandshakes> tls;
     private volatile @Nullable BiConsumer<Channel, Traffic> links;
 
     public SharedPort(Optional<PeerTls> tls) {
-        this.tls = tls.map(PeerContexts::server);
+        this.tls = tls.map(PeerHandshakes::new);
     }
 
     /** gRPC's own timeout for handshakes would end each link, because it never sees the end of theirs. */
@@ -69,7 +68,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            tls.ifPresent(used -> context.pipeline().addBefore(context.name(), null, used.newHandler(context.alloc())));
+            tls.ifPresent(used -> used.accept(context.channel()));
             Runnable close = () -> {
                 var unused = context.close();
             };

@@ -75,7 +75,7 @@ final class PermissionReferenceTest {
               read with `firehose:DescribeDeliveryStream`, and changed with `firehose:UpdateDestination`.
             - Pausing or resuming the pipe of a channel also needs `kinesis:UpdateChannel` on the channel.
             - `TransactWriteItems` needs the action of each of its parts, such as `dynamodb:PutItem`.
-            - `/metrics` needs `sluice:GetMetrics` if `http.metricsNeedKey` is set.
+            - `/metrics` needs `sluice:GetMetrics`.
             - `OverviewService` shows the resources that the caller may both list and describe.
             - `DefinitionService` and `IdentityService` need no permission.
 

@@ -8,6 +8,7 @@ import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.GlobalOptions;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ record LocalCluster(Installation installation, Path data) {
     static final int PORTS_PER_NODE = 10;
 
     private static final int SECRET_BYTES = 30;
+    private static final String SEALING_FILE = "sealing.key";
 
     static LocalCluster of(GlobalOptions options) {
         Installation installation = Installation.ofProcess()
@@ -103,10 +105,7 @@ record LocalCluster(Installation installation, Path data) {
         Files.createDirectories(data);
         DurableFiles.write(data.resolve("port"), port + "\n");
         if (keys) {
-            byte[] secret = new byte[SECRET_BYTES];
-            new SecureRandom().nextBytes(secret);
-            DurableFiles.writeSecret(
-                    data.resolve("root.key"), "root:" + Base64.getEncoder().encodeToString(secret) + "\n");
+            DurableFiles.writeSecret(data.resolve("root.key"), "root:" + newSecret());
             DurableFiles.write(data.resolve("access"), "keys\n");
         }
         if (tls) {
@@ -117,6 +116,27 @@ record LocalCluster(Installation installation, Path data) {
             Files.createDirectories(node.folder());
             DurableFiles.write(node.configuration(), configuration(node, nodes));
         }
+    }
+
+    /** Puts a link to one secret into each data directory, where a node with access keys looks for its sealing file. */
+    void shareSealingFile() throws IOException {
+        Path shared = data.resolve(SEALING_FILE);
+        if (!Files.exists(shared)) {
+            DurableFiles.writeSecret(shared, newSecret());
+        }
+        for (LocalNode node : nodes()) {
+            Path directory = Files.createDirectories(node.folder().resolve("data"));
+            Path link = directory.resolve(SEALING_FILE);
+            if (Files.notExists(link, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createSymbolicLink(link, directory.relativize(shared));
+            }
+        }
+    }
+
+    private static String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return Base64.getEncoder().encodeToString(secret) + "\n";
     }
 
     private List<LocalNode> planned(int count) throws IOException {

@@ -173,6 +173,7 @@ public final class ProcessCommands {
             LocalCluster cluster = LocalCluster.of(options());
             int running = cluster.running() + 1;
             int all = cluster.nodes().size();
+            cluster.shareSealingFile();
             node.start(NodeJvmOptions.onThisMachine(all), false);
             if (2 * running <= all) {
                 say("starts; with " + running + " of " + all + " nodes there is no majority yet");

@@ -78,6 +78,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         List<LocalNode> nodes = cluster.nodes();
         requireAsAsked(cluster, nodes);
+        cluster.shareSealingFile();
         NodeJvmOptions jvm = NodeJvmOptions.onThisMachine(nodes.size());
         int starting = nodes.size() - cluster.running();
         for (LocalNode node : nodes) {
