@@ -3,72 +3,129 @@ package io.sluice.node.edge.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * A condition of a policy statement. It holds if the request's value matches one of the given values, or for a negated
- * operator if it matches none.
- *
- * @param operator the operator's name without {@code IfExists}, {@code ForAnyValue:} and {@code ForAllValues:}
- * @param ifExists whether the condition also holds if the request has no value for the key
- */
-record Condition(String operator, boolean ifExists, String key, List<String> values) {
-    private static final String IF_EXISTS = "IfExists";
-    private static final String ANY = "ForAnyValue:";
-    private static final String ALL = "ForAllValues:";
-    private static final String NULL = "Null";
-
-    Condition {
-        values = List.copyOf(values);
-    }
-
-    /** All conditions of a statement; all of them must hold. */
-    static List<Condition> all(JsonNode conditions) {
-        List<Condition> all = new ArrayList<>();
-        conditions
-                .properties()
-                .forEach(operator -> operator.getValue()
-                        .properties()
-                        .forEach(key ->
-                                all.add(of(operator.getKey(), key.getKey(), PolicyValues.texts(key.getValue())))));
-        return all;
-    }
-
-    private static Condition of(String written, String key, List<String> values) {
-        // A request has at most one value per key, so ForAnyValue and ForAllValues differ only if there is none.
-        boolean all = written.startsWith(ALL);
-        String bare = all ? written.substring(ALL.length()) : written;
-        bare = bare.startsWith(ANY) ? bare.substring(ANY.length()) : bare;
-        boolean ifExists = bare.endsWith(IF_EXISTS);
-        bare = ifExists ? bare.substring(0, bare.length() - IF_EXISTS.length()) : bare;
-        return new Condition(bare, ifExists || all, key, values);
-    }
-
+/** A condition of a policy statement. */
+sealed interface Condition {
     /**
      * Whether the condition holds for a request.
      *
-     * @param otherwise the result if the operator is unknown or a value is malformed
+     * @param tags those of the resource, by their condition keys
+     * @param otherwise the result if that cannot be told
      */
-    boolean holds(RequestContext call, boolean otherwise) {
-        Optional<String> value = call.value(key);
-        if (operator.equals(NULL)) {
-            return values.stream().anyMatch(wanted -> Boolean.parseBoolean(wanted) == value.isEmpty());
+    boolean holds(RequestContext call, Map<String, List<String>> tags, boolean otherwise);
+
+    /** All conditions of a statement; all of them must hold. */
+    static List<Condition> all(JsonNode conditions, PolicyParser parser) {
+        List<Condition> all = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> operator : conditions.properties()) {
+            if (!operator.getValue().isObject()) {
+                all.add(parser.<Condition>unknown("the value of", operator.getKey())
+                        .orElse(new Unknown()));
+            }
+            for (Map.Entry<String, JsonNode> key : operator.getValue().properties()) {
+                all.add(of(operator.getKey(), key.getKey(), key.getValue(), parser)
+                        .orElse(new Unknown()));
+            }
         }
-        Optional<ConditionOperator> comparison = ConditionOperator.named(operator);
-        if (comparison.isEmpty()) {
+        return all;
+    }
+
+    private static Optional<Condition> of(String operator, String name, JsonNode values, PolicyParser parser) {
+        return parser.key(name)
+                .or(() -> parser.unknown("the condition key", name))
+                .flatMap(key -> parser.texts(values, name)
+                        .flatMap(texts -> operator.equals("Null")
+                                ? Absence.of(key, texts, parser)
+                                : Comparison.of(operator, key, texts, parser)));
+    }
+
+    /** One that Sluice cannot evaluate. */
+    record Unknown() implements Condition {
+        @Override
+        public boolean holds(RequestContext call, Map<String, List<String>> tags, boolean otherwise) {
             return otherwise;
         }
-        if (value.isEmpty()) {
-            return ifExists || comparison.get().negated();
+    }
+
+    /** The operator {@code Null}: {@code true} asks for a request without the key, {@code false} for one with it. */
+    record Absence(ConditionKey key, List<Boolean> wanted) implements Condition {
+        static Optional<Condition> of(ConditionKey key, List<String> texts, PolicyParser parser) {
+            return texts.stream().allMatch(ConditionOperator::isFlag)
+                    ? Optional.of(new Absence(
+                            key, texts.stream().map(Boolean::valueOf).toList()))
+                    : parser.unknown("the operator Null with", texts.toString());
         }
-        boolean any = false;
-        for (String wanted : values) {
-            Optional<Boolean> fits = comparison.get().kind().fits(value.get(), wanted);
-            if (fits.isEmpty()) {
-                return otherwise;
+
+        @Override
+        public boolean holds(RequestContext call, Map<String, List<String>> tags, boolean otherwise) {
+            return wanted.contains(key.values(call, tags).isEmpty());
+        }
+    }
+
+    /**
+     * A value of the request passes if it matches one of the wanted values, or for a negated operator if it matches
+     * none.
+     *
+     * @param forAll whether all values of the request must pass, which they do if there is none; otherwise one must
+     * @param ifExists whether the condition also holds if the request has no value for the key
+     */
+    record Comparison(
+            ConditionOperator operator, boolean forAll, boolean ifExists, ConditionKey key, List<PolicyText> wanted)
+            implements Condition {
+        private static final String IF_EXISTS = "IfExists";
+        private static final String ANY = "ForAnyValue:";
+        private static final String ALL = "ForAllValues:";
+
+        static Optional<Condition> of(String written, ConditionKey key, List<String> texts, PolicyParser parser) {
+            String prefix = written.startsWith(ALL) ? ALL : written.startsWith(ANY) ? ANY : "";
+            boolean ifExists = written.endsWith(IF_EXISTS);
+            Optional<ConditionOperator> named = ConditionOperator.named(
+                    written.substring(prefix.length(), written.length() - (ifExists ? IF_EXISTS.length() : 0)));
+            if (named.isEmpty()) {
+                return parser.unknown("the condition operator", written);
             }
-            any |= fits.get();
+            ConditionOperator operator = named.get();
+            List<PolicyText> wanted = new ArrayList<>();
+            for (String text : texts) {
+                Optional<PolicyText> parsed = operator.type().takes(text)
+                        ? PolicyText.parse(text, operator.type().hasWildcards(), parser)
+                        : parser.unknown("the operator " + written + " with", text);
+                if (parsed.isEmpty()) {
+                    return Optional.empty();
+                }
+                wanted.add(parsed.get());
+            }
+            // Without a prefix, a negated operator is the opposite of the plain one.
+            boolean forAll = prefix.isEmpty() ? operator.negated() : prefix.equals(ALL);
+            return Optional.of(new Comparison(operator, forAll, ifExists, key, List.copyOf(wanted)));
         }
-        return any != comparison.get().negated();
+
+        @Override
+        public boolean holds(RequestContext call, Map<String, List<String>> tags, boolean otherwise) {
+            List<String> values = key.values(call, tags);
+            for (String value : values) {
+                if (passes(value, call, tags, otherwise) != forAll) {
+                    return !forAll;
+                }
+            }
+            return forAll || (ifExists && values.isEmpty());
+        }
+
+        private boolean passes(String value, RequestContext call, Map<String, List<String>> tags, boolean otherwise) {
+            for (PolicyText one : wanted) {
+                Optional<String> text = one.in(call, tags);
+                Optional<Boolean> fits =
+                        text.isEmpty() ? Optional.of(false) : operator.kind().fits(value, text.get());
+                if (fits.isEmpty()) {
+                    return otherwise;
+                }
+                if (fits.get()) {
+                    return !operator.negated();
+                }
+            }
+            return operator.negated();
+        }
     }
 }

@@ -15,21 +15,25 @@ import java.util.function.IntPredicate;
  *
  * @param negated true if the condition holds when no value matches, or when the request has no value for the key
  */
-record ConditionOperator(Kind kind, boolean negated) {
+record ConditionOperator(Type type, Kind kind, boolean negated) {
     private static final Map<String, ConditionOperator> BY_NAME = Map.ofEntries(
-            Map.entry("StringEquals", new ConditionOperator(String::equals)),
-            Map.entry("StringNotEquals", new ConditionOperator(String::equals).not()),
-            Map.entry("StringEqualsIgnoreCase", new ConditionOperator(String::equalsIgnoreCase)),
-            Map.entry("StringNotEqualsIgnoreCase", new ConditionOperator(String::equalsIgnoreCase).not()),
-            Map.entry("StringLike", new ConditionOperator((value, wanted) -> Wildcards.match(wanted, value))),
-            Map.entry("StringNotLike", new ConditionOperator((value, wanted) -> Wildcards.match(wanted, value)).not()),
-            Map.entry("ArnEquals", new ConditionOperator(ConditionOperator::isArn)),
-            Map.entry("ArnLike", new ConditionOperator(ConditionOperator::isArn)),
-            Map.entry("ArnNotEquals", new ConditionOperator(ConditionOperator::isArn).not()),
-            Map.entry("ArnNotLike", new ConditionOperator(ConditionOperator::isArn).not()),
-            Map.entry("Bool", new ConditionOperator(String::equalsIgnoreCase)),
-            Map.entry("IpAddress", new ConditionOperator(AddressRange::fits, false)),
-            Map.entry("NotIpAddress", new ConditionOperator(AddressRange::fits, true)),
+            Map.entry("StringEquals", texts(Type.TEXT, String::equals)),
+            Map.entry("StringNotEquals", texts(Type.TEXT, String::equals).not()),
+            Map.entry("StringEqualsIgnoreCase", texts(Type.TEXT, String::equalsIgnoreCase)),
+            Map.entry(
+                    "StringNotEqualsIgnoreCase",
+                    texts(Type.TEXT, String::equalsIgnoreCase).not()),
+            Map.entry("StringLike", texts(Type.PATTERN, ConditionOperator::isLike)),
+            Map.entry(
+                    "StringNotLike",
+                    texts(Type.PATTERN, ConditionOperator::isLike).not()),
+            Map.entry("ArnEquals", texts(Type.ARN, ConditionOperator::isArn)),
+            Map.entry("ArnLike", texts(Type.ARN, ConditionOperator::isArn)),
+            Map.entry("ArnNotEquals", texts(Type.ARN, ConditionOperator::isArn).not()),
+            Map.entry("ArnNotLike", texts(Type.ARN, ConditionOperator::isArn).not()),
+            Map.entry("Bool", texts(Type.FLAG, String::equalsIgnoreCase)),
+            Map.entry("IpAddress", new ConditionOperator(Type.ADDRESS, AddressRange::fits, false)),
+            Map.entry("NotIpAddress", new ConditionOperator(Type.ADDRESS, AddressRange::fits, true)),
             Map.entry("NumericEquals", numbers(order -> order == 0)),
             Map.entry("NumericNotEquals", numbers(order -> order == 0).not()),
             Map.entry("NumericLessThan", numbers(order -> order < 0)),
@@ -44,6 +48,38 @@ record ConditionOperator(Kind kind, boolean negated) {
             Map.entry("DateGreaterThanEquals", times(order -> order >= 0)));
 
     private static final int ARN_PARTS = 6;
+    private static final String ANY_ARN = "*";
+
+    /** What an operator compares. */
+    enum Type {
+        TEXT,
+        PATTERN,
+        ARN,
+        FLAG,
+        ADDRESS,
+        NUMBER,
+        TIME;
+
+        boolean hasWildcards() {
+            return this == PATTERN || this == ARN;
+        }
+
+        /** Whether a policy may give this value. Only texts and ARNs can have variables. */
+        boolean takes(String wanted) {
+            return switch (this) {
+                case TEXT, PATTERN -> true;
+                // AWS does not say what a wildcard matches in an ARN that lacks parts.
+                case ARN ->
+                    wanted.equals(ANY_ARN)
+                            || !wanted.contains(ANY_ARN)
+                            || wanted.split(":", ARN_PARTS).length == ARN_PARTS;
+                case FLAG -> isFlag(wanted);
+                case ADDRESS -> AddressRange.isRange(wanted);
+                case NUMBER -> number(wanted).isPresent();
+                case TIME -> time(wanted).isPresent();
+            };
+        }
+    }
 
     /** Compares a value of the request with one from the policy; empty if either is malformed. */
     @FunctionalInterface
@@ -57,12 +93,20 @@ record ConditionOperator(Kind kind, boolean negated) {
         boolean fit(String value, String wanted);
     }
 
-    private ConditionOperator(Texts texts) {
-        this((value, wanted) -> Optional.of(texts.fit(value, wanted)), false);
+    private static ConditionOperator texts(Type type, Texts texts) {
+        return new ConditionOperator(type, (value, wanted) -> Optional.of(texts.fit(value, wanted)), false);
     }
 
     private ConditionOperator not() {
-        return new ConditionOperator(kind, true);
+        return new ConditionOperator(type, kind, true);
+    }
+
+    static boolean isFlag(String text) {
+        return text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false");
+    }
+
+    private static boolean isLike(String value, String wanted) {
+        return Wildcards.matchEscaped(wanted, value);
     }
 
     /** The operator with this name, without {@code IfExists} and set prefixes; empty if it is unknown. */
@@ -75,10 +119,10 @@ record ConditionOperator(Kind kind, boolean negated) {
         String[] parts = value.split(":", ARN_PARTS);
         String[] patterns = wanted.split(":", ARN_PARTS);
         if (parts.length != ARN_PARTS || patterns.length != ARN_PARTS) {
-            return false;
+            return parts.length == ARN_PARTS && wanted.equals(ANY_ARN);
         }
         for (int i = 0; i < ARN_PARTS; i++) {
-            if (!Wildcards.match(patterns[i], parts[i])) {
+            if (!isLike(parts[i], patterns[i])) {
                 return false;
             }
         }
@@ -87,6 +131,7 @@ record ConditionOperator(Kind kind, boolean negated) {
 
     private static ConditionOperator numbers(IntPredicate order) {
         return new ConditionOperator(
+                Type.NUMBER,
                 (value, wanted) ->
                         number(value).flatMap(left -> number(wanted).map(right -> order.test(left.compareTo(right)))),
                 false);
@@ -102,6 +147,7 @@ record ConditionOperator(Kind kind, boolean negated) {
 
     private static ConditionOperator times(IntPredicate order) {
         return new ConditionOperator(
+                Type.TIME,
                 (value, wanted) ->
                         time(value).flatMap(left -> time(wanted).map(right -> order.test(left.compareTo(right)))),
                 false);

@@ -2,6 +2,7 @@ package io.sluice.node.edge.access;
 
 import io.sluice.node.edge.access.Policy.Finding;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides whether a request is allowed, by the rules of AWS. An explicit denial always wins. Within an account, either
@@ -9,6 +10,19 @@ import java.util.Optional;
  * some actions are never allowed. Pure function.
  */
 public final class PolicyEvaluator {
+    /** The way out of a policy that denies its own change, which on AWS is open to an account's root user. */
+    private static final Action REPLACE_POLICY = Action.ofAdministration("ReplacePolicy");
+
+    private static final Set<String> ON_POLICIES = Set.of(
+            "sqs:getqueueurl",
+            "sqs:getqueueattributes",
+            "sqs:setqueueattributes",
+            "sns:gettopicattributes",
+            "sns:settopicattributes",
+            "kinesis:getresourcepolicy",
+            "kinesis:putresourcepolicy",
+            "kinesis:deleteresourcepolicy");
+
     private PolicyEvaluator() {}
 
     /** The decision about a request. */
@@ -33,7 +47,7 @@ public final class PolicyEvaluator {
         Finding finding = policy.map(one -> one.about(call)).orElse(Finding.SILENT);
         if (finding == Finding.DENIED
                 || policy.filter(one -> deniesImplied(one, call)).isPresent()) {
-            return Verdict.DENIED;
+            return mayReplacePolicy(call) ? Verdict.ALLOWED : Verdict.DENIED;
         }
         boolean allowed = isOwn(call)
                 ? finding == Finding.ALLOWED || isInScope(call)
@@ -49,6 +63,14 @@ public final class PolicyEvaluator {
     /** Whether a policy lets a service act for one of its resources, such as SNS for a topic. */
     public static boolean allowsService(RequestContext call, Policy policy) {
         return policy.about(call) == Finding.ALLOWED;
+    }
+
+    /** The scope must spell the permission out, so that no key gets it through a wildcard. */
+    private static boolean mayReplacePolicy(RequestContext call) {
+        return ON_POLICIES.contains(call.action().comparable())
+                && isOwn(call)
+                && isInScope(call)
+                && call.caller().identity().scope().actions().contains(REPLACE_POLICY.comparable());
     }
 
     private static boolean isOwn(RequestContext call) {

@@ -1,22 +1,34 @@
 package io.sluice.node.edge.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The principals of a policy statement.
  *
  * @param everybody whether it includes everybody, even anonymous callers
- * @param names accounts and ARNs; other kinds, such as services, are ignored because they never call this cluster
+ * @param names ARNs of users, roles and sessions
+ * @param services of which only SNS ever calls this cluster
+ * @param complete false if it also has a principal that cannot be evaluated
  */
-record Principals(boolean everybody, List<String> names, List<String> services) {
+record Principals(boolean everybody, Set<String> accounts, Set<String> names, Set<String> services, boolean complete) {
     private static final String EVERYBODY = "*";
-    private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
+    private static final Pattern ACCOUNT = Pattern.compile("([0-9]{12})|arn:aws:iam::([0-9]{12}):root");
+
+    /** Names have no path here, and AWS takes no wildcard or variable in them. */
+    private static final Pattern NAME = Pattern.compile(
+            "arn:aws:iam::[0-9]{12}:(user|role)/[^/*?$]+" + "|arn:aws:sts::[0-9]{12}:assumed-role/[^/*?$]+/[^*?$]+");
+
+    private static final Pattern SERVICE = Pattern.compile("[a-z0-9.-]+");
 
     Principals {
-        names = List.copyOf(names);
-        services = List.copyOf(services);
+        accounts = Set.copyOf(accounts);
+        names = Set.copyOf(names);
+        services = Set.copyOf(services);
     }
 
     /** How a statement's principals match a caller. */
@@ -29,12 +41,38 @@ record Principals(boolean everybody, List<String> names, List<String> services) 
         CALLER
     }
 
-    static Principals of(JsonNode principal) {
-        if (principal.isTextual()) {
-            return new Principals(principal.asText().equals(EVERYBODY), List.of(), List.of());
+    static Principals of(JsonNode principal, PolicyParser parser) {
+        boolean everybody = principal.asText().equals(EVERYBODY);
+        boolean complete = parser.hasOnly(principal, Set.of("AWS", "Service"), "the principal type");
+        Set<String> accounts = new HashSet<>();
+        Set<String> names = new HashSet<>();
+        Set<String> services = new HashSet<>();
+        for (String name : listed(principal, "AWS", parser)) {
+            Matcher account = ACCOUNT.matcher(name);
+            if (account.matches()) {
+                accounts.add(account.group(account.group(1) == null ? 2 : 1));
+            } else if (name.equals(EVERYBODY)) {
+                everybody = true;
+            } else {
+                complete &= add(name, NAME, names, parser);
+            }
         }
-        List<String> names = PolicyValues.texts(principal.path("AWS"));
-        return new Principals(names.contains(EVERYBODY), names, PolicyValues.texts(principal.path("Service")));
+        for (String name : listed(principal, "Service", parser)) {
+            complete &= add(name, SERVICE, services, parser);
+        }
+        return new Principals(everybody, accounts, names, services, complete);
+    }
+
+    private static List<String> listed(JsonNode principal, String type, PolicyParser parser) {
+        return principal.has(type) ? parser.texts(principal.path(type), type).orElse(List.of()) : List.of();
+    }
+
+    private static boolean add(String name, Pattern form, Set<String> known, PolicyParser parser) {
+        if (!form.matcher(name).matches()) {
+            return parser.unknown("the principal", name).isPresent();
+        }
+        known.add(name);
+        return true;
     }
 
     Match match(RequestContext call) {
@@ -45,13 +83,6 @@ record Principals(boolean everybody, List<String> names, List<String> services) 
         if (everybody || names.contains(identity.arn()) || names.contains(identity.sessionArn())) {
             return Match.CALLER;
         }
-        for (String name : names) {
-            boolean root = name.startsWith("arn:aws:iam::") && name.endsWith(":root");
-            String account = root ? name.substring("arn:aws:iam::".length(), name.length() - ":root".length()) : name;
-            if (ACCOUNT.matcher(account).matches() && account.equals(identity.account())) {
-                return Match.ACCOUNT;
-            }
-        }
-        return Match.NOBODY;
+        return accounts.contains(identity.account()) ? Match.ACCOUNT : Match.NOBODY;
     }
 }

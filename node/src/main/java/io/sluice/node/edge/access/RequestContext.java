@@ -1,7 +1,11 @@
 package io.sluice.node.edge.access;
 
-import java.net.InetAddress;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +17,7 @@ import java.util.Optional;
  * @param owner account that owns the resource
  * @param now time of the decision
  * @param sourceArn the resource for which a service calls; empty if a user calls
- * @param operationKeys the condition keys that the operation adds, in lower case
+ * @param operationKeys the values of the condition keys that the operation adds, by keys in lower case
  */
 public record RequestContext(
         Caller caller,
@@ -22,7 +26,10 @@ public record RequestContext(
         String owner,
         Instant now,
         String sourceArn,
-        Map<String, String> operationKeys) {
+        Map<String, List<String>> operationKeys) {
+    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
+    private static final Action PUT = Action.of(ResourceKind.STREAM, "PutRecord");
+
     public RequestContext(Caller caller, Action action, String arn, String owner, Instant now, String sourceArn) {
         this(caller, action, arn, owner, now, sourceArn, Map.of());
     }
@@ -31,30 +38,39 @@ public record RequestContext(
         this(caller, action, arn, owner, now, "");
     }
 
-    boolean isFromService() {
-        return !sourceArn.isEmpty();
+    /** SNS delivers a message of a topic to a queue or a stream. */
+    public static RequestContext ofDelivery(
+            String topicArn, String topicAccount, ResourceName target, String targetArn, Instant now) {
+        Identity service = new Identity(topicAccount, "sns.amazonaws.com", "", Scope.EVERYTHING, false);
+        return new RequestContext(
+                new Caller(service, Optional.empty(), true),
+                target.kind() == ResourceKind.QUEUE ? SEND : PUT,
+                targetArn,
+                target.account(),
+                now,
+                topicArn);
     }
 
-    /** The value of a condition key, if the request has one; keys are case-insensitive. */
-    Optional<String> value(String key) {
-        Identity identity = caller.identity();
-        return switch (key.toLowerCase(Locale.ROOT)) {
-            case "aws:principalarn" -> Optional.of(identity.arn());
-            case "aws:principalaccount" -> Optional.of(identity.account());
-            case "aws:principaltype" ->
-                Optional.of(isFromService() ? "Service" : identity.isRole() ? "AssumedRole" : "User");
-            case "aws:sourcearn" -> Optional.of(sourceArn).filter(any -> isFromService());
-            case "aws:sourceaccount", "aws:sourceowner" ->
-                Optional.of(identity.account()).filter(any -> isFromService());
-            case "aws:username" -> Optional.of(identity.name()).filter(any -> !identity.isRole());
-            case "aws:userid" -> Optional.of(identity.userId());
-            case "aws:resourceaccount" -> Optional.of(owner);
-            case "aws:sourceip" -> caller.address().map(InetAddress::getHostAddress);
-            case "aws:securetransport" -> Optional.of(Boolean.toString(caller.secure()));
-            case "aws:currenttime" -> Optional.of(now.toString());
-            case "aws:epochtime" -> Optional.of(Long.toString(now.getEpochSecond()));
-            default -> Optional.ofNullable(operationKeys.get(key.toLowerCase(Locale.ROOT)));
-        };
+    /** The condition keys of an operation that adds or removes tags. */
+    public static Map<String, List<String>> keysOfTagging(Map<String, String> added, List<String> removed) {
+        Map<String, List<String>> keys = byConditionKey(ConditionKey.REQUEST_TAG, added);
+        List<String> names = new ArrayList<>(added.keySet());
+        names.addAll(removed);
+        keys.put(ConditionKey.TAG_KEYS, names);
+        return keys;
+    }
+
+    /** Tags whose keys differ only in case share a condition key. */
+    static Map<String, List<String>> byConditionKey(String prefix, Map<String, String> tags) {
+        Map<String, List<String>> keys = new HashMap<>();
+        tags.forEach(
+                (key, value) -> keys.computeIfAbsent(prefix + key.toLowerCase(Locale.ROOT), any -> new ArrayList<>())
+                        .add(value));
+        return keys;
+    }
+
+    boolean isFromService() {
+        return !sourceArn.isEmpty();
     }
 
     RequestContext as(Action other) {

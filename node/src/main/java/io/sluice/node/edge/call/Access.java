@@ -45,7 +45,18 @@ public final class Access {
 
     private static Validated<Action> decided(RequestContext call, Optional<Policy> policy) {
         Verdict verdict = PolicyEvaluator.evaluate(call, policy);
-        return verdict == Verdict.ALLOWED ? Validated.good(call.action()) : Validated.bad(denied(call, verdict));
+        if (verdict == Verdict.ALLOWED) {
+            return Validated.good(call.action());
+        }
+        ApiError error = denied(call, verdict);
+        return Validated.bad(policy.flatMap(Policy::problem)
+                .filter(any ->
+                        verdict == Verdict.DENIED && call.caller().account().equals(call.owner()))
+                .map(problem -> new ApiError(
+                        error.shape(),
+                        error.text() + ". Sluice cannot evaluate " + problem
+                                + " in that policy, and denies what depends on it"))
+                .orElse(error));
     }
 
     /**

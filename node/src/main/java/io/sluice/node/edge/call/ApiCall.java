@@ -4,6 +4,7 @@ import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ public final class ApiCall {
     private final Optional<String> origin;
     private final boolean grpc;
     private final Reservation memory;
-    private volatile Map<String, String> conditionKeys = Map.of();
+    private volatile Map<String, List<String>> conditionKeys = Map.of();
     private volatile boolean cancelled;
     private volatile boolean ignoresLimits;
     private volatile int requestChecksum;
@@ -76,12 +77,12 @@ public final class ApiCall {
     }
 
     /** What the operation tells the conditions of policies, by keys in lower case. */
-    public Map<String, String> conditionKeys() {
+    public Map<String, List<String>> conditionKeys() {
         return conditionKeys;
     }
 
     /** Must precede the authorization. */
-    public void setConditionKeys(Map<String, String> keys) {
+    public void setConditionKeys(Map<String, List<String>> keys) {
         conditionKeys = keys;
     }
 

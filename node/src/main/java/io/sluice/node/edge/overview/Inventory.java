@@ -68,7 +68,8 @@ final class Inventory {
             Optional<Row> row = asked.remove().get();
             bytes += row.map(one -> ROW_BYTES
                             + one.summary().getSerializedSize()
-                            + one.policy().length())
+                            + one.policy().length()
+                            + one.tags().toString().length())
                     .orElse(0);
             if (bytes > BYTES_MAX) {
                 return new Listing(rows, true, BYTES_MAX);

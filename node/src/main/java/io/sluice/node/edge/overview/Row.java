@@ -10,12 +10,17 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.ResourceKind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A resource with all its figures, before it is known who asks. */
-record Row(LocatedResource resource, String policy, ResourceSummary summary) {
+/**
+ * A resource with all its figures, before it is known who asks.
+ *
+ * @param tags empty unless the policy reads them
+ */
+record Row(LocatedResource resource, String policy, Map<String, String> tags, ResourceSummary summary) {
     static final String PIPE_LINK = "pipe";
 
     /** Has only what the caller could also learn through the operations named here. */
@@ -24,8 +29,7 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
             return Optional.of(this);
         }
         ResourceKind kind = resource.name().kind();
-        Optional<Policy> parsed =
-                Optional.of(policy).filter(text -> !text.isEmpty()).map(Policy::parse);
+        Optional<Policy> parsed = Policy.of(policy, tags);
         Predicate<String> may = operation -> Access.ofResource(
                         new RequestContext(caller, Action.of(kind, operation), summary.getArn(), caller.account(), now),
                         parsed)
@@ -60,6 +64,8 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
                     .clearFailingPipe()
                     .clearPipeError();
         }
-        return toSee.stream().allMatch(may) ? Optional.of(new Row(resource, policy, shown.build())) : Optional.empty();
+        return toSee.stream().allMatch(may)
+                ? Optional.of(new Row(resource, policy, tags, shown.build()))
+                : Optional.empty();
     }
 }

@@ -7,11 +7,12 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.LocatedResource;
@@ -86,7 +87,7 @@ final class RowReader {
                         resource.tablet(),
                         new QueueQuery.DescribeQueue(resource.id()),
                         QueueReply.QueueDescribed.class);
-                yield () -> answer.get().map(found -> queue(resource, found, summary));
+                yield () -> answer.get().flatMap(found -> queue(resource, found, summary));
             }
             case TOPIC -> {
                 var answer = replicas.ask(
@@ -103,7 +104,8 @@ final class RowReader {
         };
     }
 
-    private Row queue(LocatedResource queue, QueueReply.QueueDescribed found, ResourceSummary.Builder summary) {
+    private Optional<Row> queue(
+            LocatedResource queue, QueueReply.QueueDescribed found, ResourceSummary.Builder summary) {
         summary.setBacklog(found.visible())
                 .setInFlight(found.inFlight())
                 .setDelayed(found.delayed())
@@ -122,7 +124,21 @@ final class RowReader {
                         .asText()))
                 .ifPresent(target -> link(summary, toQueue(DEAD_LETTERS, target.resource())));
         addPipes(queue, summary);
-        return new Row(queue, QueueRouting.POLICIES.text().apply(found), summary.build());
+        String policy = PolicyCache.QUEUES.text().apply(found);
+        Optional<Map<String, String>> tags = readsTags(policy)
+                ? replicas.read(queue.tablet(), new QueueQuery.ListTags(queue.id()), Reply.Tags.class)
+                        .map(Reply.Tags::tags)
+                : Optional.of(Map.of());
+        return tags.map(known -> new Row(queue, policy, known, summary.build()));
+    }
+
+    private static Row row(
+            LocatedResource resource, String policy, Map<String, String> tags, ResourceSummary.Builder summary) {
+        return new Row(resource, policy, readsTags(policy) ? tags : Map.of(), summary.build());
+    }
+
+    private static boolean readsTags(String policy) {
+        return Policy.of(policy, Map.of()).filter(Policy::readsTags).isPresent();
     }
 
     private Row topic(LocatedResource topic, TopicReply.Described found, ResourceSummary.Builder summary) {
@@ -138,7 +154,7 @@ final class RowReader {
                         page.subscriptions().forEach(one -> addSubscription(topic, one, summary));
                     });
         }
-        return new Row(topic, found.settings().attribute(TopicAttributes.POLICY), summary.build());
+        return row(topic, found.settings().attribute(TopicAttributes.POLICY), found.tags(), summary);
     }
 
     private void addSubscription(
@@ -212,7 +228,11 @@ final class RowReader {
                                 .sum());
             }
         }
-        return new Row(stream, PolicyCache.STREAMS.text().apply(found), summary.build());
+        return row(
+                stream,
+                PolicyCache.STREAMS.text().apply(found),
+                found.definition().tags(),
+                summary);
     }
 
     private List<StreamReply.Lag> lags(ResourceId stream, String group, Map<Integer, TabletId> tablets) {
@@ -270,6 +290,7 @@ final class RowReader {
                     return new Row(
                             new LocatedResource(name, pipe.source(), TabletId.CATALOG),
                             "",
+                            Map.of(),
                             ResourceSummary.newBuilder()
                                     .setName(name.name())
                                     .setArn(Arn.of(region, name))

@@ -3,7 +3,9 @@ package io.sluice.node.edge.queue;
 import static io.sluice.node.model.QueueAttribute.KMS_MASTER_KEY_ID;
 import static io.sluice.node.model.QueueAttribute.SQS_MANAGED_SSE_ENABLED;
 
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.policy.QueueDocuments;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
@@ -12,6 +14,7 @@ import io.sluice.node.edge.resource.CanonicalPolicy;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.PolicySyntax;
+import io.sluice.node.edge.resource.Protections;
 import io.sluice.node.model.QueueAttribute;
 import java.util.Locale;
 import java.util.Map;
@@ -64,6 +67,12 @@ final class QueueAttributes {
             }
         }
         return oneEncryption(checked, creating);
+    }
+
+    /** Refuses valid attributes that promise a protection which would not exist. */
+    static void requireEffect(ApiCall call, Map<String, String> given) {
+        Protections.requireEnforced(
+                call, ErrorShape.INVALID_ATTRIBUTE_VALUE, withoutMark(QueueAttribute.POLICY.in(given)));
     }
 
     /** Removes a byte-order mark, which some tools leave when they read a policy from a file. */

@@ -90,11 +90,15 @@ final class QueueLifecycle {
 
     private Validated<Plan> plan(ApiCall call, CreateQueueRequest request) {
         ExtendedQueues.requireFormat(request.getAttributesMap(), routing);
-        return name(call.account(), request)
+        Validated<Plan> plan = name(call.account(), request)
                 .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))
                         .then(attributes -> QueueTags.check(request.getTagsMap(), name)
                                 .then(tags -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_QUEUE, name)
                                         .then(id -> Validated.good(new Plan(name, attributes, tags, id))))));
+        if (plan instanceof Validated.Good) {
+            QueueAttributes.requireEffect(call, request.getAttributesMap());
+        }
+        return plan;
     }
 
     private Validated<ResourceName> name(String account, CreateQueueRequest request) {

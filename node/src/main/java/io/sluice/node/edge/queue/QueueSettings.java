@@ -54,14 +54,13 @@ final class QueueSettings {
                 return ApiFailure.future(QueueErrors.missing("Attributes"));
             }
             ExtendedQueues.requireFormat(request.getAttributesMap(), routing);
-            return QueueAttributes.forSet(request.getAttributesMap(), locatedQueue.isFifo())
-                    .compose(attributes -> ids.of(
-                                    call,
-                                    request.getRequestId(),
-                                    ApiOperation.SET_QUEUE_ATTRIBUTES,
-                                    locatedQueue.name())
-                            .compose(id -> targets.find(call, attributes, locatedQueue.name())
-                                    .thenCompose(redrive -> set(call, locatedQueue, id, attributes, redrive))));
+            SortedMap<String, String> attributes = QueueAttributes.forSet(
+                            request.getAttributesMap(), locatedQueue.isFifo())
+                    .orThrow();
+            QueueAttributes.requireEffect(call, request.getAttributesMap());
+            return ids.of(call, request.getRequestId(), ApiOperation.SET_QUEUE_ATTRIBUTES, locatedQueue.name())
+                    .compose(id -> targets.find(call, attributes, locatedQueue.name())
+                            .thenCompose(redrive -> set(call, locatedQueue, id, attributes, redrive)));
         });
     }
 

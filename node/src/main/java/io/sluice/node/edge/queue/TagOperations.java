@@ -9,10 +9,15 @@ import io.sluice.api.v1.UntagQueueResponse;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.TagRules;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Adds, removes and lists the tags of queues. */
@@ -26,6 +31,10 @@ final class TagOperations {
     }
 
     CompletableFuture<TagQueueResponse> tag(ApiCall call, TagQueueRequest request) {
+        // Invalid tags are refused later, and may be too large to match patterns against.
+        if (TagRules.areValid(request.getTagsMap())) {
+            call.setConditionKeys(RequestContext.keysOfTagging(request.getTagsMap(), List.of()));
+        }
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> QueueTags.given(request.getTagsMap(), queue.name())
                         .compose(tags -> ids.of(call, request.getRequestId(), ApiOperation.TAG_QUEUE, queue.name())
@@ -38,6 +47,9 @@ final class TagOperations {
     }
 
     CompletableFuture<UntagQueueResponse> untag(ApiCall call, UntagQueueRequest request) {
+        if (QueueTags.keys(request.getTagKeysList()) instanceof Validated.Good<List<String>>(var valid)) {
+            call.setConditionKeys(RequestContext.keysOfTagging(Map.of(), valid));
+        }
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> QueueTags.keys(request.getTagKeysList())
                         .compose(keys -> ids.of(call, request.getRequestId(), ApiOperation.UNTAG_QUEUE, queue.name())

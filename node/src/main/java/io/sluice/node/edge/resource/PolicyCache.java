@@ -2,10 +2,14 @@ package io.sluice.node.edge.resource;
 
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.access.Policy;
+import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
@@ -19,13 +23,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the policies of resources. Each is read from its resource's leader at most once a second and parsed only if
- * its text has changed, so a new policy takes effect on every node within a second. Thread-safe.
+ * its text has changed, so a new policy takes effect on every node within a second. So do the tags that it reads. Thread-safe.
  */
 public final class PolicyCache {
     public static final Source STREAMS = new Source(
             stream -> new StreamQuery.Describe(stream, false),
             reply -> reply instanceof StreamReply.Described found
                     ? found.definition().get(StreamSetting.POLICY)
+                    : "");
+
+    public static final Source QUEUES = new Source(
+            QueueQuery.DescribeQueue::new,
+            reply -> reply instanceof QueueReply.QueueDescribed queue
+                    ? QueueAttribute.POLICY.in(queue.attributes())
                     : "");
 
     /** Maximum number of cached policies. */
@@ -48,7 +58,7 @@ public final class PolicyCache {
 
     private record Read(String text, Optional<Policy> policy) {
         static Read of(String text) {
-            return new Read(text, text.isEmpty() ? Optional.empty() : Optional.of(Policy.parse(text)));
+            return new Read(text, Policy.of(text, Map.of()));
         }
     }
 
@@ -80,13 +90,32 @@ public final class PolicyCache {
                         stream ? TabletId.CATALOG : resource.tablet(),
                         asked.query().apply(resource.id()),
                         System.nanoTime() + ASK_NANOS)
-                .thenApply(reply -> {
+                .thenCompose(reply -> {
                     String text = asked.text().apply(reply);
                     Read last = before == null || before.read().isCompletedExceptionally()
                             ? null
                             : before.read().getNow(null);
-                    return last != null && last.text().equals(text) ? last : Read.of(text);
+                    Read read = last != null && last.text().equals(text) ? last : Read.of(text);
+                    return read.policy().filter(Policy::readsTags).isEmpty()
+                            ? CompletableFuture.completedFuture(read)
+                            : tags(resource, reply)
+                                    .thenApply(tags -> new Read(
+                                            text, read.policy().flatMap(policy -> tags.map(policy::withTags))));
                 });
+    }
+
+    /** Empty if the resource was deleted meanwhile. Only the description of a queue lacks the tags. */
+    private CompletableFuture<Optional<Map<String, String>>> tags(LocatedResource resource, Reply described) {
+        return switch (described) {
+            case StreamReply.Described stream ->
+                CompletableFuture.completedFuture(
+                        Optional.of(stream.definition().tags()));
+            case TopicReply.Described topic -> CompletableFuture.completedFuture(Optional.of(topic.tags()));
+            default ->
+                router.query(resource.tablet(), new QueueQuery.ListTags(resource.id()), System.nanoTime() + ASK_NANOS)
+                        .thenApply(reply ->
+                                reply instanceof Reply.Tags found ? Optional.of(found.tags()) : Optional.empty());
+        };
     }
 
     /** Reads the policy from its leader, whatever is cached. */

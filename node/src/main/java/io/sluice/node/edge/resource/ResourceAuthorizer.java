@@ -183,7 +183,9 @@ public final class ResourceAuthorizer {
                                                 call.action(),
                                                 arn.apply(found),
                                                 account,
-                                                Instant.ofEpochMilli(clockMillis.getAsLong())),
+                                                Instant.ofEpochMilli(clockMillis.getAsLong()),
+                                                "",
+                                                call.conditionKeys()),
                                         policy.apply(found))
                                 .compose(allowed -> CompletableFuture.completedFuture(found)))
                         .exceptionallyCompose(thrown -> late(thrown, beganNanos));

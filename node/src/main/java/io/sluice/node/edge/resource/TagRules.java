@@ -1,6 +1,7 @@
 package io.sluice.node.edge.resource;
 
 import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.model.Limits;
 import java.util.Map;
@@ -41,6 +42,10 @@ public final class TagRules {
             }
         }
         return Validated.good(new TreeMap<>(tags));
+    }
+
+    public static boolean areValid(Map<String, String> tags) {
+        return check(tags, problem -> new ApiError(ErrorShape.VALIDATION, problem.name())) instanceof Validated.Good;
     }
 
     public static boolean isKey(String key) {

@@ -14,6 +14,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
@@ -44,6 +45,7 @@ record ConsumerOperations(StreamRouting routing, Targets targets) {
             throw StreamErrors.violation("consumerName", "satisfy regular expression pattern: " + StreamRouting.NAME);
         }
         SortedMap<String, String> tags = StreamTags.check(request.getTagsMap());
+        call.setConditionKeys(RequestContext.keysOfTagging(tags, List.of()));
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.REGISTER_CONSUMER, name);
         return routing.locate(call, name)
                 .thenCompose(stream -> routing.execute(

@@ -15,6 +15,7 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.PolicySyntax;
+import io.sluice.node.edge.resource.Protections;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.edge.stream.shard.Targets;
@@ -35,6 +36,7 @@ record StreamPolicies(StreamRouting routing, Targets targets) {
         JsonNode parsed = JsonObjects.parse(policy)
                 .orElseThrow(() -> StreamErrors.invalid("Policy validation error: This policy contains invalid Json"));
         StreamErrors.require(PolicySyntax.isValid(parsed), "Policy validation error: Syntax errors in policy");
+        Protections.requireEnforced(call, ErrorShape.INVALID_ARGUMENT, policy);
         return set(call, request.getResourceArn(), request.getRequestId(), policy)
                 .thenApply(before -> PutResourcePolicyResponse.getDefaultInstance());
     }

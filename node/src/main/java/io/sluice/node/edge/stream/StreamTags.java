@@ -15,6 +15,7 @@ import io.sluice.api.v1.UntagStreamRequest;
 import io.sluice.api.v1.UntagStreamResponse;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
+import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The tags of streams and consumers, through both sets of operations that Kinesis has for them. */
@@ -57,26 +59,42 @@ public final class StreamTags {
     }
 
     CompletableFuture<AddTagsToStreamResponse> add(ApiCall call, AddTagsToStreamRequest request) {
-        var target = targets.stream(call, request.getStreamName(), request.getStreamArn());
-        return change(call, target, request.getRequestId(), request.getTagsMap(), List.of())
+        return change(
+                        call,
+                        () -> targets.stream(call, request.getStreamName(), request.getStreamArn()),
+                        request.getRequestId(),
+                        request.getTagsMap(),
+                        List.of())
                 .thenApply(done -> AddTagsToStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<TagStreamResponse> addByArn(ApiCall call, TagStreamRequest request) {
-        var target = targets.byArn(call, request.getResourceArn());
-        return change(call, target, request.getRequestId(), request.getTagsMap(), List.of())
+        return change(
+                        call,
+                        () -> targets.byArn(call, request.getResourceArn()),
+                        request.getRequestId(),
+                        request.getTagsMap(),
+                        List.of())
                 .thenApply(done -> TagStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<RemoveTagsFromStreamResponse> remove(ApiCall call, RemoveTagsFromStreamRequest request) {
-        var target = targets.stream(call, request.getStreamName(), request.getStreamArn());
-        return change(call, target, request.getRequestId(), Map.of(), request.getTagKeysList())
+        return change(
+                        call,
+                        () -> targets.stream(call, request.getStreamName(), request.getStreamArn()),
+                        request.getRequestId(),
+                        Map.of(),
+                        request.getTagKeysList())
                 .thenApply(done -> RemoveTagsFromStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<UntagStreamResponse> removeByArn(ApiCall call, UntagStreamRequest request) {
-        var target = targets.byArn(call, request.getResourceArn());
-        return change(call, target, request.getRequestId(), Map.of(), request.getTagKeysList())
+        return change(
+                        call,
+                        () -> targets.byArn(call, request.getResourceArn()),
+                        request.getRequestId(),
+                        Map.of(),
+                        request.getTagKeysList())
                 .thenApply(done -> UntagStreamResponse.getDefaultInstance());
     }
 
@@ -112,7 +130,7 @@ public final class StreamTags {
 
     private CompletableFuture<Reply> change(
             ApiCall call,
-            CompletableFuture<Targets.Target> target,
+            Supplier<CompletableFuture<Targets.Target>> target,
             String requestId,
             Map<String, String> given,
             List<String> removed) {
@@ -122,7 +140,8 @@ public final class StreamTags {
                 "At most 50 tag keys of 1 to 128 characters are allowed.");
 
         ApiOperation operation = removed.isEmpty() ? ApiOperation.TAG_STREAM : ApiOperation.UNTAG_STREAM;
-        return target.thenCompose(found -> {
+        call.setConditionKeys(RequestContext.keysOfTagging(added, removed));
+        return target.get().thenCompose(found -> {
             removed.forEach(StreamTags::requireCharacters);
             return routing.change(
                     call,

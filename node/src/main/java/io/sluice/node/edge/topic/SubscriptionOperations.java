@@ -45,6 +45,7 @@ import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.WrittenPolicies;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,10 @@ record SubscriptionOperations(
         TopicErrors.require(
                 protocol.length() + request.getEndpoint().length() <= UNCHECKED_CHARS_MAX, "Endpoint Reason: too long");
         call.setConditionKeys(Map.of(
-                "sns:protocol", protocol, "sns:endpoint", endpoints.complete(call, protocol, request.getEndpoint())));
+                "sns:protocol",
+                List.of(protocol),
+                "sns:endpoint",
+                List.of(endpoints.complete(call, protocol, request.getEndpoint()))));
         return routing.locate(call, request.getTopicArn())
                 .thenCompose(topic -> subscribeTo(call, topic, request))
                 .thenApply(arn ->

@@ -25,6 +25,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
@@ -37,6 +38,7 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.PolicySyntax;
+import io.sluice.node.edge.resource.Protections;
 import io.sluice.node.edge.resource.TagRules;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
@@ -172,6 +174,7 @@ final class TopicOperations {
                 .thenCompose(topic -> {
                     String value =
                             TopicAttributes.check(name, request.getAttributeValue(), topic.isFifo(), "AttributeName");
+                    requireEffect(call, Map.of(name, request.getAttributeValue()));
                     return routing.change(
                             call,
                             topic,
@@ -184,6 +187,7 @@ final class TopicOperations {
 
     CompletableFuture<TagTopicResponse> tag(ApiCall call, TagTopicRequest request) {
         SortedMap<String, String> tags = checked(request.getTagsList());
+        call.setConditionKeys(RequestContext.keysOfTagging(tags, List.of()));
         return tagged(call, request.getResourceArn())
                 .thenCompose(topic -> routing.change(
                         call,
@@ -199,6 +203,7 @@ final class TopicOperations {
         TopicErrors.require(
                 keys.size() <= Limits.TAGS_MAX && keys.stream().allMatch(TagRules::isKey),
                 "TagKeys Reason: at most 50 keys of 1 to 128 characters are allowed");
+        call.setConditionKeys(RequestContext.keysOfTagging(Map.of(), keys));
         return tagged(call, request.getResourceArn())
                 .thenCompose(topic -> routing.change(
                         call,
@@ -251,11 +256,17 @@ final class TopicOperations {
                 "Topic Name");
         explainPolicy(call, request.getAttributesMap());
         SortedMap<String, String> attributes = TopicAttributes.forCreate(request.getAttributesMap(), fifo);
+        requireEffect(call, request.getAttributesMap());
         if (!request.getDataProtectionPolicy().isEmpty()) {
             attributes.put(
                     TopicAttributes.DATA_PROTECTION, TopicAttributes.dataProtection(request.getDataProtectionPolicy()));
         }
         return attributes;
+    }
+
+    /** Refuses valid attributes that promise a protection which would not exist. */
+    private static void requireEffect(ApiCall call, Map<String, String> given) {
+        Protections.requireEnforced(call, ErrorShape.INVALID_PARAMETER, given.getOrDefault(TopicAttributes.POLICY, ""));
     }
 
     /** SNS's own text names no cause, and callers of gRPC do not expect that text. */

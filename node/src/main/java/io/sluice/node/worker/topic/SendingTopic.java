@@ -1,13 +1,9 @@
 package io.sluice.node.worker.topic;
 
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.access.PolicyEvaluator;
 import io.sluice.node.edge.access.RequestContext;
-import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.MessageIds;
@@ -16,7 +12,6 @@ import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.Subscriber;
@@ -29,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** A topic as the sender of messages: its links, its signature, and what it may send to. */
 record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) {
-    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
 
     String arn() {
         boolean development = parts.queuePolicies().isEmpty();
@@ -87,14 +81,12 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
         if (policy.isEmpty()) {
             return queue.account().equals(settings.account()) && queue.account().equals(subscriber.owner());
         }
-        Identity service = new Identity(settings.account(), "sns.amazonaws.com", "", Scope.EVERYTHING, false);
-        RequestContext send = new RequestContext(
-                new Caller(service, Optional.empty(), true),
-                queue.kind() == ResourceKind.QUEUE ? SEND : Action.of(ResourceKind.STREAM, "PutRecord"),
+        RequestContext send = RequestContext.ofDelivery(
+                arn(),
+                settings.account(),
+                queue,
                 Arn.of(parts.region(), queue),
-                queue.account(),
-                Instant.ofEpochMilli(parts.clockMillis().getAsLong()),
-                arn());
+                Instant.ofEpochMilli(parts.clockMillis().getAsLong()));
         return PolicyEvaluator.allowsService(send, policy.get());
     }
 

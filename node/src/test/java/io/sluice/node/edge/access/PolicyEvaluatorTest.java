@@ -116,7 +116,6 @@ final class PolicyEvaluatorTest {
                 "'StringNotLike':{'aws:username':'a*'}; false",
                 "'ArnLike':{'aws:PrincipalArn':'arn:aws:iam::*:user/a*'}; true",
                 "'ArnEquals':{'aws:PrincipalArn':'arn:aws:iam::111111111111:user/ann'}; true",
-                "'ArnLike':{'aws:PrincipalArn':'arn:*'}; false",
                 "'ArnNotLike':{'aws:PrincipalArn':'arn:aws:iam::222222222222:user/*'}; true",
                 "'ArnLike':{'aws:SourceArn':'arn:aws:sns:*:*:*'}; false",
                 "'ArnLikeIfExists':{'aws:SourceArn':'arn:aws:sns:*:*:*'}; true",

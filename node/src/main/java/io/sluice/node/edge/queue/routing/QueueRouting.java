@@ -7,7 +7,6 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
@@ -19,7 +18,6 @@ import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.model.Limits;
-import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -32,11 +30,7 @@ import java.util.concurrent.CompletableFuture;
  * unless a method says otherwise.
  */
 public final class QueueRouting extends ResourceRouting {
-    public static final PolicyCache.Source POLICIES = new PolicyCache.Source(
-            QueueQuery.DescribeQueue::new,
-            reply -> reply instanceof QueueReply.QueueDescribed queue
-                    ? QueueAttribute.POLICY.in(queue.attributes())
-                    : "");
+    public static final PolicyCache.Source POLICIES = PolicyCache.QUEUES;
 
     private final Router router;
     private final QueueAddresses addresses;

@@ -165,10 +165,9 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
                         lookup,
                         any -> routing.arn(id),
                         found -> found.stream()
-                                .map(one -> one.resource().policy())
-                                .filter(text -> !text.isEmpty())
                                 .findFirst()
-                                .map(Policy::parse))
+                                .flatMap(one -> Policy.of(
+                                        one.resource().policy(), one.resource().tags())))
                 .thenApply(found -> only(found, id));
     }
 

@@ -125,9 +125,7 @@ public record Targets(StreamRouting routing, ResourceAuthorizer authorizer, Pipe
                         stream.account(),
                         lookup,
                         found -> found.filter(any -> own).map(Target::arn).orElse(asked),
-                        found -> found.map(Target::policy)
-                                .filter(text -> !text.isEmpty())
-                                .map(Policy::parse))
+                        found -> found.flatMap(one -> Policy.of(one.policy(), one.tags())))
                 .thenApply(found -> found.orElseThrow(() -> StreamErrors.missingConsumer(stream, name)));
     }
 }
