@@ -341,7 +341,7 @@ tls:
   # restart. If new files are invalid, it logs an error, sets a gauge and keeps the current certificate.
   certificateFile: ""
 
-  # Private key of certificateFile: a PEM file in PKCS #8 without a password; EC, RSA or Ed25519.
+  # Private key of certificateFile: a PEM file without a password; EC, RSA or Ed25519.
   keyFile: ""
 
   # CA certificates that authenticate gRPC clients: a PEM file. The common name of a client certificate is the name of a

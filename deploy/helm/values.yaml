@@ -52,8 +52,12 @@ zoneFromNode: false
 # templates are rendered without the cluster, as Argo CD does, or each rendering makes new keys.
 existingSecret: ""
 
-# A secret with tls.crt, tls.key (PKCS #8) and ca.crt, for clients and between nodes. The certificate needs the names
-# of the service and of each pod, and both server and client use. Without it, traffic is not encrypted.
+# Whether clients use TLS with certificates that the chart makes and keeps, in the secret RELEASE-certificates. By
+# default a new release does, and an upgrade changes nothing. Nodes always use TLS with each other.
+clientTls: null
+
+# Instead of those: a secret with tls.crt, tls.key and ca.crt. The certificate needs the names of the service and of
+# each pod, and both server and client use. Give it where templates are rendered without the cluster.
 tlsSecret: ""
 
 # Lets pods assume roles with the tokens of their service accounts, as the issuer "kubernetes".
@@ -106,7 +110,7 @@ extraContainers: []
 extraObjects: []
 
 podDisruptionBudget: {enabled: true}
-# The ports between nodes ask for no access key. Without this policy, set tlsSecret.
+# Keeps other pods away from the ports between nodes.
 networkPolicy: {enabled: true}
 
 # For the Prometheus operator.

@@ -19,7 +19,7 @@
 {{- $mounts := list (dict "name" "keys" "mountPath" "/run/sluice/keys") }}
 {{- $rootKey := list (dict "key" "root.key" "path" "root.key") }}
 {{- $volumes := list (dict "name" "keys" "secret" (dict "secretName" (include "sluice.secret" .) "items" $rootKey)) }}
-{{- with .Values.tlsSecret }}
+{{- with include "sluice.tlsSecret" . }}
 {{- $env = append $env (dict "name" "SLUICE_TLS_CA" "value" "/run/sluice/tls/ca.crt") }}
 {{- $mounts = append $mounts (dict "name" "tls" "mountPath" "/run/sluice/tls") }}
 {{- $volumes = append $volumes (dict "name" "tls" "secret" (dict "secretName" .)) }}

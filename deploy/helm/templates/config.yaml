@@ -18,11 +18,13 @@ access:
   sealingFile: /run/sluice/keys/sealing.key
 logging:
   format: json
-{{- if .Values.tlsSecret }}
+{{- if include "sluice.tlsSecret" . }}
 tls:
   certificateFile: /run/sluice/tls/tls.crt
   keyFile: /run/sluice/tls/tls.key
+  {{- if include "sluice.peersUseTlsSecret" . }}
   peerCaFile: /run/sluice/tls/ca.crt
+  {{- end }}
 {{- end }}
 {{- end -}}
 

@@ -14,7 +14,7 @@ spec:
       honorLabels: true
       authorization:
         credentials: {name: {{ required "set podMonitor.keySecret" .Values.podMonitor.keySecret | quote }}, key: key}
-      {{- with .Values.tlsSecret }}
+      {{- with include "sluice.tlsSecret" . }}
       scheme: https
       tlsConfig:
         serverName: {{ include "sluice.hosts" $ | splitList " " | first }}

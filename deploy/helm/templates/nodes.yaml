@@ -17,7 +17,7 @@
 {{- if include "sluice.needsCertificates" .root -}}
 exec: {command: {{ concat (list "sluice-node" "--health") .args | toJson }}}
 {{- else -}}
-httpGet: {path: {{ .path }}, port: http, scheme: {{ .root.Values.tlsSecret | empty | ternary "HTTP" "HTTPS" }}}
+httpGet: {path: {{ .path }}, port: http, scheme: {{ include "sluice.tlsSecret" .root | empty | ternary "HTTP" "HTTPS" }}}
 {{- end -}}
 {{- end -}}
 {{- $live := include "sluice.probe" (dict "root" . "path" "/healthz" "args" (list "live")) -}}
@@ -103,6 +103,10 @@ spec:
             {{- end }}
             # The top of a volume belongs to root, and may hold lost+found.
             - {name: SLUICE_DATA_DIR, value: /var/lib/sluice/data}
+            {{- if include "sluice.tlsSecret" . }}
+            # For the command line in the pod.
+            - {name: SLUICE_TLS_CA, value: /run/sluice/tls/ca.crt}
+            {{- end }}
             {{- with .Values.jvmOptions }}
             - {name: SLUICE_JVM_OPTS, value: {{ quote . }}}
             {{- end }}
@@ -137,7 +141,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: config, mountPath: /etc/sluice}
             - {name: keys, mountPath: /run/sluice/keys}
-            {{- if .Values.tlsSecret }}
+            {{- if include "sluice.tlsSecret" . }}
             - {name: tls, mountPath: /run/sluice/tls}
             {{- end }}
             {{- if (.Values.serviceAccountLogin).enabled }}
@@ -151,9 +155,9 @@ spec:
           configMap: {name: {{ $name }}}
         - name: keys
           secret: {secretName: {{ include "sluice.secret" . }}}
-        {{- if .Values.tlsSecret }}
+        {{- with include "sluice.tlsSecret" . }}
         - name: tls
-          secret: {secretName: {{ .Values.tlsSecret }}}
+          secret: {secretName: {{ . }}}
         {{- end }}
         {{- if $callsKubernetes }}
         - name: kubernetes

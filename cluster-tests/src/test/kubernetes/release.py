@@ -37,8 +37,8 @@ class Release:
         pod = self.kubelet.pods[f"{self.name}-0"]
         variables = [f"SLUICE_CREDENTIALS={credentials}", "SLUICE_CREDENTIALS_FILE=/run/sluice/keys/root.key"]
         variables.append(f"SLUICE_ENDPOINTS={self.host(0)}:4565")
-        if any(volume["name"] == "tls" for volume in pod.spec["volumes"]):
-            files = {"CA": "ca.crt", "CERT": "tls.crt", "KEY": "tls.key"}
+        if any(volume.get("secret", {}).get("secretName") == "tls" for volume in pod.spec["volumes"]):
+            files = {"CERT": "tls.crt", "KEY": "tls.key"}
             variables += [f"SLUICE_TLS_{name}=/run/sluice/tls/{file}" for name, file in files.items()]
         return pod.execute("env", *variables, "sluice", *words)
 

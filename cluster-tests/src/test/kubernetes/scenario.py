@@ -4,6 +4,7 @@ PACKAGES has the chart, and the image unpacked in `bundle`. SENDERS is a JSON ob
 be process 1 of new network, mount and process namespaces, so that all it starts ends with it.
 """
 
+import base64
 import json
 import os
 import sys
@@ -113,7 +114,6 @@ def turn_tls_on(shop: Release) -> None:
     run("kubectl", "create", "secret", "generic", "tls", *(f"--from-file={n}={stem}.{end}" for n, end in files.items()))
     certificates = {"clientCaFile": "/run/sluice/tls/ca.crt", "clientCertificates": "required"}
     upgrade(shop, tlsSecret="tls", config={"tls": certificates})
-    run("kubectl", "delete", "pods", "--selector=app.kubernetes.io/name=sluice,app.kubernetes.io/instance=shop")
     shop.await_rollout()
     assert all(pod.probe("livenessProbe") for pod in shop.kubelet.pods.values())
 
@@ -140,6 +140,22 @@ def back_up_and_restore(shop: Release) -> None:
     restored.await_rollout()
     assert "kept through it all" in restored.sluice("receive", "kept", credentials="app:app")
     passed("a backup is restored")
+    use_the_charts_certificates(restored)
+
+
+def use_the_charts_certificates(release: Release) -> None:
+    def authority() -> bytes:
+        secret = release.api.call("GET", f"/api/v1/namespaces/default/secrets/{release.name}-certificates")
+        return base64.b64decode(secret["data"]["ca.crt"])
+
+    trusted = release.api.folder / "ca.crt"
+    trusted.write_bytes(authority())
+    upgrade(release, backup=BACKUP | {"location": "/backups/restored"})
+    assert authority() == trusted.read_bytes()
+    sqs_client(f"https://{release.host(1)}:4566", trusted).send_message(QueueUrl="kept", MessageBody="over TLS")
+    run("kubectl", "create", "job", "again", f"--from=cronjob/{release.name}-backup")
+    release.await_job("again")
+    passed("a new release has certificates, which an upgrade keeps")
 
 
 def main() -> None:

@@ -8,6 +8,7 @@ import time
 from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 import boto3
@@ -42,9 +43,10 @@ def start_service(kubelet: Kubelet) -> None:
     in_background(accept)
 
 
-def sqs_client() -> Any:
+def sqs_client(endpoint: str = SERVICE, authority: Path | None = None) -> Any:
     """With boto3's default retries."""
-    return boto3.client("sqs", "us-east-1", endpoint_url=SERVICE, aws_access_key_id="app", aws_secret_access_key="app")
+    key = {"aws_access_key_id": "app", "aws_secret_access_key": "app"}
+    return boto3.client("sqs", "us-east-1", endpoint_url=endpoint, verify=authority and str(authority), **key)
 
 
 class Load:

@@ -55,7 +55,7 @@ final class PackagesTest {
     @Test
     void theChartIsUpgradedGrownShrunkAndRestoredOnKubernetes() throws IOException {
         Path programs = Tools.path("kubernetes/bin");
-        inPackages("git -C " + ForeignClient.root().getParent() + " archive 36da8ca1 deploy/helm | tar -x");
+        inPackages("git -C " + ForeignClient.root().getParent() + " archive dafe78f4 deploy/helm | tar -x");
         Map<String, List<String>> senders = Map.of(
                 "python", List.of("python3", TESTS + "/python/paced_sender.py"),
                 "javascript", List.of("node", TESTS + "/node/paced_sender.mjs"),

@@ -7,7 +7,7 @@ import java.util.List;
  * TLS settings. Files are in PEM format; an empty name means no file.
  *
  * @param certificateFile this node's certificate chain for clients; empty to serve clients in plaintext
- * @param keyFile its private key, PKCS #8
+ * @param keyFile its private key
  * @param clientCaFile certificate authorities for client certificates; empty to request none
  * @param clientCertificates whether clients must present a certificate
  * @param clientScopes what holders of client certificates may do; only the first entry that matches a name applies

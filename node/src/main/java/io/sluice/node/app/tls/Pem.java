@@ -2,6 +2,8 @@ package io.sluice.node.app.tls;
 
 import io.sluice.node.edge.file.SavedText;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -18,8 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.util.encoders.DecoderException;
 
-/** Reads certificates and PKCS #8 private keys in PEM format (RFC 7468). */
+/** Reads certificates and private keys in PEM format (RFC 7468). */
 final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
@@ -56,12 +61,25 @@ final class Pem {
             if (label.equals("PRIVATE KEY")) {
                 return key(name, new PKCS8EncodedKeySpec(decode(name, blocks.group(2))));
             }
+            if (label.equals("RSA PRIVATE KEY") || label.equals("EC PRIVATE KEY")) {
+                return key(name, toPkcs8(name, blocks.group()));
+            }
             if (label.endsWith("PRIVATE KEY")) {
                 throw new TlsException(name + " holds a key as " + label
                         + "; it must be PRIVATE KEY: openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");
             }
         }
         throw new TlsException(name + " has no private key in PEM");
+    }
+
+    /** Helm and cert-manager write these older forms. */
+    private static PKCS8EncodedKeySpec toPkcs8(String name, String block) throws TlsException {
+        try (PEMParser parser = new PEMParser(new StringReader(block))) {
+            return new PKCS8EncodedKeySpec(
+                    ((PEMKeyPair) parser.readObject()).getPrivateKeyInfo().getEncoded());
+        } catch (IOException | DecoderException broken) {
+            throw new TlsException(name + " has an unreadable private key", broken);
+        }
     }
 
     private static PrivateKey key(String name, PKCS8EncodedKeySpec spec) throws TlsException {

@@ -8,12 +8,15 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.raft.api.PeerTls;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +26,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +99,21 @@ class NodeTlsTest {
         try (NodeTls tls = NodeTls.load(settings("n1"), () -> MEMBERS)) {
             assertThat(tls.peers()).isPresent();
         }
+    }
+
+    @Test
+    void readsAKeyInTheOlderFormOfItsAlgorithm() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        PrivateKey key = generator.generateKeyPair().getPrivate();
+        StringWriter text = new StringWriter();
+        try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+            writer.writeObject(key);
+        }
+
+        assertThat(text.toString()).startsWith("-----BEGIN RSA PRIVATE KEY");
+        assertThat(Pem.key("tls.key", text.toString().getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo(key);
     }
 
     @Test
