@@ -18,8 +18,7 @@ VOLUME /var/lib/sluice
 ENV PATH=/opt/sluice/bin:$PATH \
     SLUICE_BIND_ADDRESS=0.0.0.0 \
     SLUICE_DATA_DIR=/var/lib/sluice \
-    SLUICE_HEALTH_FILE=/tmp/sluice-health \
-    SLUICE_HTTP_METRICS_NEED_KEY=true
+    SLUICE_HEALTH_FILE=/tmp/sluice-health
 EXPOSE 4565 4566 4567 4568
 HEALTHCHECK --interval=3s --timeout=3s --start-period=5m --retries=10 CMD ["sluice-node", "--health"]
 ENTRYPOINT ["/opt/sluice/bin/sluice-node"]

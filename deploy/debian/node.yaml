@@ -9,5 +9,6 @@ cluster:
     - {id: n1, host: 127.0.0.1, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568}
 access:
   mode: keys
-http:
-  metricsNeedKey: true
+  # With members on other machines: a file with the same random secret on all. A single node creates sealing.key in
+  # dataDir. Keep a copy, because no backup contains it.
+  # sealingFile: /etc/sluice/sealing.key
