@@ -92,7 +92,15 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
         out.setOnReadyHandler(() -> inOrder(this::proceed));
         out.setOnCancelHandler(() -> inOrder(this::abandon));
         awaiting = true;
-        out.request(1);
+        // Nothing is read from a stranger, who could otherwise keep the stream open.
+        var unused = caller.get()
+                .whenComplete((known, thrown) -> inOrder(() -> {
+                    if (thrown == null) {
+                        out.request(1);
+                    } else {
+                        fail(Failures.error(thrown));
+                    }
+                }));
     }
 
     @Override

@@ -69,7 +69,8 @@ final class ConsumeCall implements StreamObserver<ConsumeStreamRequest>, Session
             requestMore();
             joined().ifPresent(GroupSession::resume);
         }));
-        responses.request(REQUESTS_MAX);
+        // Nothing is read from a stranger.
+        var unused = onFailure(caller.get().thenRun(() -> responses.request(REQUESTS_MAX)), error -> true);
     }
 
     boolean isClosed() {
