@@ -69,7 +69,7 @@ public final class ScheduleBench {
     public ScheduleResult run() throws InterruptedException {
         String queue = String.format(
                 Locale.ROOT, "bench-schedules-%08x", ThreadLocalRandom.current().nextInt());
-        NodeMemory nodes = new NodeMemory(options.metrics());
+        NodeMemory nodes = new NodeMemory(options.metrics(), connection.credentials());
         List<Memory> memory = new ArrayList<>(nodes.at("before"));
         try (SluiceClient client = SluiceClient.open(connection)) {
             client.queues().createQueue(queue);
