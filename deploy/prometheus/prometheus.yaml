@@ -9,5 +9,7 @@ rule_files:
 
 scrape_configs:
   - job_name: sluice
+    # A cluster with access keys needs ID:SECRET of a key that allows sluice:GetMetrics.
+    # authorization: {credentials_file: metrics.key}
     static_configs:
       - targets: ["127.0.0.1:4566", "127.0.0.1:4576", "127.0.0.1:4586"]
