@@ -202,8 +202,10 @@ type ChannelDescription struct {
 	LoggingConfiguration *ChannelLogging `protobuf:"bytes,11,opt,name=logging_configuration,json=loggingConfiguration,proto3" json:"logging_configuration,omitempty"`
 	// Not in AWS: records that have arrived by this time are delivered at once, because a deletion has waited for them.
 	FlushUntilTimestamp int64 `protobuf:"varint,12,opt,name=flush_until_timestamp,json=flushUntilTimestamp,proto3" json:"flush_until_timestamp,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// Not in AWS: ARN of the user or role on whose behalf it runs; empty if that is not known.
+	Creator       string `protobuf:"bytes,13,opt,name=creator,proto3" json:"creator,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ChannelDescription) Reset() {
@@ -318,6 +320,13 @@ func (x *ChannelDescription) GetFlushUntilTimestamp() int64 {
 		return x.FlushUntilTimestamp
 	}
 	return 0
+}
+
+func (x *ChannelDescription) GetCreator() string {
+	if x != nil {
+		return x.Creator
+	}
+	return ""
 }
 
 // The source of a channel.
@@ -1254,7 +1263,7 @@ const file_sluice_api_v1_channel_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"e\n" +
 	"\x0fChannelResponse\x12R\n" +
-	"\x13channel_description\x18\x01 \x01(\v2!.sluice.api.v1.ChannelDescriptionR\x12channelDescription\"\xf1\x05\n" +
+	"\x13channel_description\x18\x01 \x01(\v2!.sluice.api.v1.ChannelDescriptionR\x12channelDescription\"\x8b\x06\n" +
 	"\x12ChannelDescription\x12!\n" +
 	"\fchannel_name\x18\x01 \x01(\tR\vchannelName\x12\x1f\n" +
 	"\vchannel_arn\x18\x02 \x01(\tR\n" +
@@ -1270,7 +1279,8 @@ const file_sluice_api_v1_channel_proto_rawDesc = "" +
 	"\x18encryption_configuration\x18\n" +
 	" \x01(\v2 .sluice.api.v1.ChannelEncryptionR\x17encryptionConfiguration\x12R\n" +
 	"\x15logging_configuration\x18\v \x01(\v2\x1d.sluice.api.v1.ChannelLoggingR\x14loggingConfiguration\x122\n" +
-	"\x15flush_until_timestamp\x18\f \x01(\x03R\x13flushUntilTimestamp\"\xbc\x01\n" +
+	"\x15flush_until_timestamp\x18\f \x01(\x03R\x13flushUntilTimestamp\x12\x18\n" +
+	"\acreator\x18\r \x01(\tR\acreator\"\xbc\x01\n" +
 	"\rChannelStream\x12\x1d\n" +
 	"\n" +
 	"stream_arn\x18\x01 \x01(\tR\tstreamArn\x12:\n" +

@@ -1010,7 +1010,9 @@ type StreamPipe struct {
 	// empty, a new pipe gets a random one, and an update keeps the old one.
 	SigningSecret string `protobuf:"bytes,7,opt,name=signing_secret,json=signingSecret,proto3" json:"signing_secret,omitempty"`
 	// Makes the pipe of a queue a link, instead of a handler.
-	Link          *PipeLink `protobuf:"bytes,8,opt,name=link,proto3" json:"link,omitempty"`
+	Link *PipeLink `protobuf:"bytes,8,opt,name=link,proto3" json:"link,omitempty"`
+	// In listings: ARN of the user or role on whose behalf it runs; empty if that is not known.
+	Creator       string `protobuf:"bytes,9,opt,name=creator,proto3" json:"creator,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1099,6 +1101,13 @@ func (x *StreamPipe) GetLink() *PipeLink {
 		return x.Link
 	}
 	return nil
+}
+
+func (x *StreamPipe) GetCreator() string {
+	if x != nil {
+		return x.Creator
+	}
+	return ""
 }
 
 // The remote queue that a pipe pulls from or pushes to, as REMOTE:QUEUE. The operator lists the remotes.
@@ -1469,7 +1478,7 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\x06paused\x18\x04 \x01(\bR\x06paused\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x05 \x01(\tR\trequestId\"\x17\n" +
-	"\x15SetPipePausedResponse\"\xae\x02\n" +
+	"\x15SetPipePausedResponse\"\xc8\x02\n" +
 	"\n" +
 	"StreamPipe\x12\x1b\n" +
 	"\tpipe_name\x18\x01 \x01(\tR\bpipeName\x12\x1d\n" +
@@ -1481,7 +1490,8 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\n" +
 	"last_error\x18\x06 \x01(\tR\tlastError\x12%\n" +
 	"\x0esigning_secret\x18\a \x01(\tR\rsigningSecret\x12+\n" +
-	"\x04link\x18\b \x01(\v2\x17.sluice.api.v1.PipeLinkR\x04link\"\x82\x01\n" +
+	"\x04link\x18\b \x01(\v2\x17.sluice.api.v1.PipeLinkR\x04link\x12\x18\n" +
+	"\acreator\x18\t \x01(\tR\acreator\"\x82\x01\n" +
 	"\bPipeLink\x12#\n" +
 	"\rremote_source\x18\x01 \x01(\tR\fremoteSource\x12#\n" +
 	"\rremote_target\x18\x02 \x01(\tR\fremoteTarget\x12,\n" +

@@ -526,8 +526,10 @@ type DeliveryStreamDescription struct {
 	LastError string `protobuf:"bytes,13,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
 	// Not in AWS: records that have arrived by this time are delivered at once, because a deletion has waited for them.
 	FlushUntilTimestamp int64 `protobuf:"varint,14,opt,name=flush_until_timestamp,json=flushUntilTimestamp,proto3" json:"flush_until_timestamp,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// Not in AWS: ARN of the user or role on whose behalf it runs; empty if that is not known.
+	Creator       string `protobuf:"bytes,15,opt,name=creator,proto3" json:"creator,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DeliveryStreamDescription) Reset() {
@@ -656,6 +658,13 @@ func (x *DeliveryStreamDescription) GetFlushUntilTimestamp() int64 {
 		return x.FlushUntilTimestamp
 	}
 	return 0
+}
+
+func (x *DeliveryStreamDescription) GetCreator() string {
+	if x != nil {
+		return x.Creator
+	}
+	return ""
 }
 
 // One field is set.
@@ -2338,7 +2347,7 @@ const file_sluice_api_v1_firehose_proto_rawDesc = "" +
 	"\x1eexclusive_start_destination_id\x18\x03 \x01(\tR\x1bexclusiveStartDestinationIdB\b\n" +
 	"\x06_limit\"\x8a\x01\n" +
 	"\x1eDescribeDeliveryStreamResponse\x12h\n" +
-	"\x1bdelivery_stream_description\x18\x01 \x01(\v2(.sluice.api.v1.DeliveryStreamDescriptionR\x19deliveryStreamDescription\"\xa3\x06\n" +
+	"\x1bdelivery_stream_description\x18\x01 \x01(\v2(.sluice.api.v1.DeliveryStreamDescriptionR\x19deliveryStreamDescription\"\xbd\x06\n" +
 	"\x19DeliveryStreamDescription\x120\n" +
 	"\x14delivery_stream_name\x18\x01 \x01(\tR\x12deliveryStreamName\x12.\n" +
 	"\x13delivery_stream_arn\x18\x02 \x01(\tR\x11deliveryStreamArn\x124\n" +
@@ -2356,7 +2365,8 @@ const file_sluice_api_v1_firehose_proto_rawDesc = "" +
 	"\x06paused\x18\f \x01(\bR\x06paused\x12\x1d\n" +
 	"\n" +
 	"last_error\x18\r \x01(\tR\tlastError\x122\n" +
-	"\x15flush_until_timestamp\x18\x0e \x01(\x03R\x13flushUntilTimestampB\x18\n" +
+	"\x15flush_until_timestamp\x18\x0e \x01(\x03R\x13flushUntilTimestamp\x12\x18\n" +
+	"\acreator\x18\x0f \x01(\tR\acreatorB\x18\n" +
 	"\x16_last_update_timestamp\"\xe2\x01\n" +
 	"\x0eDeliverySource\x12a\n" +
 	"\x1ddirect_put_source_description\x18\x01 \x01(\v2\x1e.sluice.api.v1.DirectPutSourceR\x1adirectPutSourceDescription\x12m\n" +

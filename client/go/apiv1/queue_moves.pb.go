@@ -376,7 +376,7 @@ type ListMessageMoveTasksResultEntry struct {
 	ApproximateNumberOfMessagesMoved int64 `protobuf:"varint,6,opt,name=approximate_number_of_messages_moved,json=approximateNumberOfMessagesMoved,proto3" json:"approximate_number_of_messages_moved,omitempty"`
 	// Number of messages available when the task started.
 	ApproximateNumberOfMessagesToMove int64 `protobuf:"varint,7,opt,name=approximate_number_of_messages_to_move,json=approximateNumberOfMessagesToMove,proto3" json:"approximate_number_of_messages_to_move,omitempty"`
-	// Why the task failed; empty when it did not.
+	// Why the task failed, or why a running one may not move messages now; otherwise empty.
 	FailureReason string `protobuf:"bytes,8,opt,name=failure_reason,json=failureReason,proto3" json:"failure_reason,omitempty"`
 	// When the task started, epoch milliseconds.
 	StartedTimestamp int64 `protobuf:"varint,9,opt,name=started_timestamp,json=startedTimestamp,proto3" json:"started_timestamp,omitempty"`
@@ -389,7 +389,9 @@ type ListMessageMoveTasksResultEntry struct {
 	// Extension: number of dead letters that the redrive could not move because they, or earlier messages of their group,
 	// were in flight or delayed. While the redrive runs, they are those of the current pass through the queue and are
 	// retried. When none could be moved for ten minutes, the redrive fails with `MessagesLeftBehind`.
-	LeftBehind    int64 `protobuf:"varint,93,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
+	LeftBehind int64 `protobuf:"varint,93,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
+	// Extension: ARN of the user or role on whose behalf it runs; empty if that is not known.
+	Creator       string `protobuf:"bytes,94,opt,name=creator,proto3" json:"creator,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -513,6 +515,13 @@ func (x *ListMessageMoveTasksResultEntry) GetLeftBehind() int64 {
 		return x.LeftBehind
 	}
 	return 0
+}
+
+func (x *ListMessageMoveTasksResultEntry) GetCreator() string {
+	if x != nil {
+		return x.Creator
+	}
+	return ""
 }
 
 // Cancels a message move task.
@@ -651,7 +660,7 @@ const file_sluice_api_v1_queue_moves_proto_rawDesc = "" +
 	"maxResults\x88\x01\x01B\x0e\n" +
 	"\f_max_results\"h\n" +
 	"\x1cListMessageMoveTasksResponse\x12H\n" +
-	"\aresults\x18\x01 \x03(\v2..sluice.api.v1.ListMessageMoveTasksResultEntryR\aresults\"\x94\x05\n" +
+	"\aresults\x18\x01 \x03(\v2..sluice.api.v1.ListMessageMoveTasksResultEntryR\aresults\"\xae\x05\n" +
 	"\x1fListMessageMoveTasksResultEntry\x12\x1f\n" +
 	"\vtask_handle\x18\x01 \x01(\tR\n" +
 	"taskHandle\x12\x16\n" +
@@ -668,7 +677,8 @@ const file_sluice_api_v1_queue_moves_proto_rawDesc = "" +
 	"\ascanned\x18[ \x01(\x03R\ascanned\x12#\n" +
 	"\rtarget_queues\x18\\ \x03(\tR\ftargetQueues\x12\x1f\n" +
 	"\vleft_behind\x18] \x01(\x03R\n" +
-	"leftBehindB$\n" +
+	"leftBehind\x12\x18\n" +
+	"\acreator\x18^ \x01(\tR\acreatorB$\n" +
 	"\"_max_number_of_messages_per_second\"^\n" +
 	"\x1cCancelMessageMoveTaskRequest\x12\x1f\n" +
 	"\vtask_handle\x18\x01 \x01(\tR\n" +

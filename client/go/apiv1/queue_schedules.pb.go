@@ -976,8 +976,13 @@ type Schedule struct {
 	MessageBytes int32 `protobuf:"varint,6,opt,name=message_bytes,json=messageBytes,proto3" json:"message_bytes,omitempty"`
 	// Message group of the message; empty for none.
 	MessageGroupId string `protobuf:"bytes,7,opt,name=message_group_id,json=messageGroupId,proto3" json:"message_group_id,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// ARN of the user or role on whose behalf it runs; empty if that is not known.
+	// Other accounts see this field and the next only for their own schedules.
+	Creator string `protobuf:"bytes,8,opt,name=creator,proto3" json:"creator,omitempty"`
+	// Why it may not send now; empty if it may.
+	LastError     string `protobuf:"bytes,9,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Schedule) Reset() {
@@ -1055,6 +1060,20 @@ func (x *Schedule) GetMessageBytes() int32 {
 func (x *Schedule) GetMessageGroupId() string {
 	if x != nil {
 		return x.MessageGroupId
+	}
+	return ""
+}
+
+func (x *Schedule) GetCreator() string {
+	if x != nil {
+		return x.Creator
+	}
+	return ""
+}
+
+func (x *Schedule) GetLastError() string {
+	if x != nil {
+		return x.LastError
 	}
 	return ""
 }
@@ -1161,7 +1180,7 @@ const file_sluice_api_v1_queue_schedules_proto_rawDesc = "" +
 	"\tschedules\x18\x01 \x03(\v2\x17.sluice.api.v1.ScheduleR\tschedules\x12\x1d\n" +
 	"\n" +
 	"next_token\x18\x02 \x01(\tR\tnextToken\x12\x14\n" +
-	"\x05total\x18\x03 \x01(\x03R\x05total\"\x9d\x02\n" +
+	"\x05total\x18\x03 \x01(\x03R\x05total\"\xd6\x02\n" +
 	"\bSchedule\x12\x1f\n" +
 	"\vschedule_id\x18\x01 \x01(\tR\n" +
 	"scheduleId\x12%\n" +
@@ -1172,7 +1191,10 @@ const file_sluice_api_v1_queue_schedules_proto_rawDesc = "" +
 	"\x04runs\x18\x04 \x01(\x03R\x04runs\x12+\n" +
 	"\x11created_timestamp\x18\x05 \x01(\x03R\x10createdTimestamp\x12#\n" +
 	"\rmessage_bytes\x18\x06 \x01(\x05R\fmessageBytes\x12(\n" +
-	"\x10message_group_id\x18\a \x01(\tR\x0emessageGroupIdBA\n" +
+	"\x10message_group_id\x18\a \x01(\tR\x0emessageGroupId\x12\x18\n" +
+	"\acreator\x18\b \x01(\tR\acreator\x12\x1d\n" +
+	"\n" +
+	"last_error\x18\t \x01(\tR\tlastErrorBA\n" +
 	"\x10io.sluice.api.v1B\x13QueueSchedulesProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (

@@ -163,8 +163,12 @@ type StreamQueueDescription struct {
 	StreamConfigurationList []*StreamQueueSource `protobuf:"bytes,5,rep,name=stream_configuration_list,json=streamConfigurationList,proto3" json:"stream_configuration_list,omitempty"`
 	// With their defaults.
 	QueueAttributes *StreamQueueAttributes `protobuf:"bytes,6,opt,name=queue_attributes,json=queueAttributes,proto3" json:"queue_attributes,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Not in AWS: ARN of the user or role on whose behalf it runs; empty if that is not known.
+	Creator string `protobuf:"bytes,7,opt,name=creator,proto3" json:"creator,omitempty"`
+	// Not in AWS: why it gets no new records from its stream; up to five seconds old.
+	LastError     string `protobuf:"bytes,8,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StreamQueueDescription) Reset() {
@@ -237,6 +241,20 @@ func (x *StreamQueueDescription) GetQueueAttributes() *StreamQueueAttributes {
 		return x.QueueAttributes
 	}
 	return nil
+}
+
+func (x *StreamQueueDescription) GetCreator() string {
+	if x != nil {
+		return x.Creator
+	}
+	return ""
+}
+
+func (x *StreamQueueDescription) GetLastError() string {
+	if x != nil {
+		return x.LastError
+	}
+	return ""
 }
 
 // The stream of a queue.
@@ -1290,7 +1308,7 @@ const file_sluice_api_v1_stream_queue_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"i\n" +
 	"\x13StreamQueueResponse\x12R\n" +
-	"\x11queue_description\x18\x01 \x01(\v2%.sluice.api.v1.StreamQueueDescriptionR\x10queueDescription\"\xe0\x02\n" +
+	"\x11queue_description\x18\x01 \x01(\v2%.sluice.api.v1.StreamQueueDescriptionR\x10queueDescription\"\x99\x03\n" +
 	"\x16StreamQueueDescription\x12\x1d\n" +
 	"\n" +
 	"queue_name\x18\x01 \x01(\tR\tqueueName\x12\x1b\n" +
@@ -1298,7 +1316,10 @@ const file_sluice_api_v1_stream_queue_proto_rawDesc = "" +
 	"\fqueue_status\x18\x03 \x01(\tR\vqueueStatus\x128\n" +
 	"\x18queue_creation_timestamp\x18\x04 \x01(\x03R\x16queueCreationTimestamp\x12\\\n" +
 	"\x19stream_configuration_list\x18\x05 \x03(\v2 .sluice.api.v1.StreamQueueSourceR\x17streamConfigurationList\x12O\n" +
-	"\x10queue_attributes\x18\x06 \x01(\v2$.sluice.api.v1.StreamQueueAttributesR\x0fqueueAttributes\"\x80\x01\n" +
+	"\x10queue_attributes\x18\x06 \x01(\v2$.sluice.api.v1.StreamQueueAttributesR\x0fqueueAttributes\x12\x18\n" +
+	"\acreator\x18\a \x01(\tR\acreator\x12\x1d\n" +
+	"\n" +
+	"last_error\x18\b \x01(\tR\tlastError\"\x80\x01\n" +
 	"\x11StreamQueueSource\x12\x1d\n" +
 	"\n" +
 	"stream_arn\x18\x01 \x01(\tR\tstreamArn\x12L\n" +
