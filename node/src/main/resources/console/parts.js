@@ -178,3 +178,11 @@ export function tabs(views, props) {
     h(open.View, props),
   ];
 }
+
+/**
+ * The user or role on whose behalf work runs.
+ * @param {string} arn empty if that is not known
+ */
+export function creator(arn) {
+  return arn ? arn.slice(arn.lastIndexOf(':') + 1) : '–';
+}

@@ -2,7 +2,7 @@
 import { call } from '../api.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
-import { badge, buttons, card, clipped, hint, loaded, resourceLink, table } from '../parts.js';
+import { badge, buttons, card, clipped, creator, hint, loaded, resourceLink, table } from '../parts.js';
 
 /** @typedef {{streamName: string} | {sourceQueueName: string}} Source */
 
@@ -29,6 +29,7 @@ export function Pipes({ source }) {
           Target: (pipe) =>
             pipe.handler ? clipped(pipe.handler.urls.join(' ')) : resourceLink('queue', pipe.queueName),
           ...(ofStream && { Filter: (pipe) => (pipe.filterPolicy ? clipped(pipe.filterPolicy) : '–') }),
+          Creator: (pipe) => creator(pipe.creator),
           State: state,
           Actions: (pipe) => actions(source, pipe),
         },

@@ -3,7 +3,7 @@ import { call } from '../api.js';
 import { count, duration, parseAttributes } from '../format.js';
 import { action, messageFields } from '../forms.js';
 import { useLoad } from '../load.js';
-import { buttons, card, clipped, empty, loaded, pager, table, time } from '../parts.js';
+import { badge, buttons, card, clipped, creator, empty, loaded, pager, table, time } from '../parts.js';
 
 /** @param {import('../parts.js').TabProps} props */
 export function Schedules({ name: queueUrl, query: { page } }) {
@@ -24,6 +24,8 @@ export function Schedules({ name: queueUrl, query: { page } }) {
                 ? clipped(`${recurrence.cron} ${recurrence.timeZone}`)
                 : `every ${duration(recurrence.rateMillis)}`,
           '#Runs': (one) => count(one.runs),
+          Creator: (one) => creator(one.creator),
+          State: ({ lastError }) => (lastError ? [badge('bad', 'stopped'), clipped(lastError)] : '–'),
           Actions: ({ scheduleId, recurrence }) =>
             buttons(
               action('Delete', {

@@ -61,7 +61,8 @@ final class MoveCalls {
                 Instant.ofEpochMilli(entry.getStartedTimestamp()),
                 entry.getRedriveHandle(),
                 entry.getScanned(),
-                entry.getLeftBehind());
+                entry.getLeftBehind(),
+                entry.getCreator());
     }
 
     Pending<?, Long> cancelMove(String taskHandle) {

@@ -12,12 +12,13 @@ import java.time.Instant;
  * @param messagesPerSecond the requested rate; 0 when none was requested
  * @param moved number of messages moved so far
  * @param toMove number of messages available when the task started
- * @param failureReason empty unless the task failed
+ * @param failureReason why the task failed, or why a running one may not move messages now; otherwise empty
  * @param started when the task started
  * @param redriveHandle for a redrive of selected dead letters, the handle to undo it; otherwise empty
  * @param scanned number of messages that such a redrive has read
  * @param leftBehind number of dead letters that such a redrive could not move because they, or earlier messages of
  *     their group, were in flight or delayed; while it runs, it tries them again
+ * @param creator ARN of the user or role on whose behalf it runs; empty if that is not known
  */
 public record MoveInfo(
         String taskHandle,
@@ -31,4 +32,35 @@ public record MoveInfo(
         Instant started,
         String redriveHandle,
         long scanned,
-        long leftBehind) {}
+        long leftBehind,
+        String creator) {
+    /** One without a creator. */
+    public MoveInfo(
+            String taskHandle,
+            String status,
+            String sourceArn,
+            String destinationArn,
+            int messagesPerSecond,
+            long moved,
+            long toMove,
+            String failureReason,
+            Instant started,
+            String redriveHandle,
+            long scanned,
+            long leftBehind) {
+        this(
+                taskHandle,
+                status,
+                sourceArn,
+                destinationArn,
+                messagesPerSecond,
+                moved,
+                toMove,
+                failureReason,
+                started,
+                redriveHandle,
+                scanned,
+                leftBehind,
+                "");
+    }
+}

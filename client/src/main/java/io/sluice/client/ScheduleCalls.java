@@ -145,7 +145,9 @@ final class ScheduleCalls {
                 schedule.getRuns(),
                 Instant.ofEpochMilli(schedule.getCreatedTimestamp()),
                 schedule.getMessageBytes(),
-                schedule.getMessageGroupId());
+                schedule.getMessageGroupId(),
+                schedule.getCreator(),
+                schedule.getLastError());
     }
 
     private static ScheduleTime time(Recurrence recurrence) {

@@ -11,6 +11,22 @@ import java.time.Instant;
  * @param created when the schedule was created
  * @param messageBytes size of the message in bytes, as counted towards the size limits
  * @param groupId message group of the message; empty for none
+ * @param creator ARN of the user or role on whose behalf it runs; empty if that is not known
+ * @param lastError why it may not send now; empty if it may
  */
 public record ScheduleInfo(
-        String id, Instant next, ScheduleTime time, long runs, Instant created, int messageBytes, String groupId) {}
+        String id,
+        Instant next,
+        ScheduleTime time,
+        long runs,
+        Instant created,
+        int messageBytes,
+        String groupId,
+        String creator,
+        String lastError) {
+    /** One without a creator or an error. */
+    public ScheduleInfo(
+            String id, Instant next, ScheduleTime time, long runs, Instant created, int messageBytes, String groupId) {
+        this(id, next, time, runs, created, messageBytes, groupId, "", "");
+    }
+}

@@ -66,7 +66,9 @@ final class KeyVerbsTest {
         assertThat(operator.run("key list"))
                 .containsPattern("^KEY +ACCOUNT +NAME +ALLOWS +ON +CREATED")
                 .containsPattern(id + " +000000000000 +verbs-deleted +sluice:\\* +\\* +[-\\d]+T[:\\d]+Z +never");
-        assertThat(operator.run("key delete " + id)).isEqualTo("deleted " + id + "\n");
+        assertThat(operator.run("key delete " + id))
+                .startsWith("deleted " + id + "\n")
+                .contains("goes on");
 
         assertThat(listed("verbs-deleted")).isEmpty();
         assertThat(operator.execute("key delete " + id).exitCode()).isEqualTo(ExitCode.NOT_FOUND);

@@ -30,6 +30,10 @@ import picocli.CommandLine.Spec;
         description = "Creates, lists and deletes access keys.",
         subcommands = {KeyCommands.Create.class, KeyCommands.ListAll.class, KeyCommands.Delete.class})
 public final class KeyCommands implements Runnable {
+    /** Also for roles. */
+    static final String WORK_GOES_ON =
+            "the work that it set up goes on: `queue pipe list`, `stream pipe list`, `firehose list` and `schedule list` show each creator";
+
     @Spec
     private CommandSpec spec;
 
@@ -142,7 +146,7 @@ public final class KeyCommands implements Runnable {
         public Integer call() {
             return cluster.run((client, out) -> {
                 client.keys().delete(keyId);
-                out.print(() -> Map.of("key_id", keyId), () -> "deleted " + keyId);
+                out.print(() -> Map.of("key_id", keyId), () -> "deleted " + keyId + "\n" + WORK_GOES_ON);
             });
         }
     }

@@ -95,7 +95,7 @@ public final class RoleCommands implements Runnable {
         public Integer call() {
             return cluster.run((client, out) -> {
                 client.roles().delete(role);
-                out.print(() -> Map.of("role", role), () -> "deleted " + role);
+                out.print(() -> Map.of("role", role), () -> "deleted " + role + "\n" + KeyCommands.WORK_GOES_ON);
             });
         }
     }

@@ -54,6 +54,7 @@ public final class FirehoseCommands implements Runnable {
         Map<String, Object> fields =
                 Fields.of("name", found.getDeliveryStreamName(), "stream", DestinationSettings.streamOf(found));
         fields.put("paused", found.getPaused());
+        fields.put("creator", found.getCreator());
         fields.put("last_error", found.getLastError());
         return fields;
     }

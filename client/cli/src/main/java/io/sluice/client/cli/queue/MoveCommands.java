@@ -86,6 +86,7 @@ public final class MoveCommands implements Runnable {
         shown.put("destination_arn", move.destinationArn());
         shown.put("messages_per_second", move.messagesPerSecond());
         shown.put("started", move.started().toString());
+        shown.put("creator", move.creator());
         shown.put("failure_reason", move.failureReason());
         shown.put("task_handle", move.taskHandle());
         if (!move.redriveHandle().isEmpty()) {
@@ -156,7 +157,9 @@ public final class MoveCommands implements Runnable {
                         () -> Map.of(
                                 "moves", moves.stream().map(MoveCommands::shown).toList()),
                         () -> Output.table(
-                                List.of("STATUS", "MOVED", "TOTAL", "TARGET", "STARTED", "FAILURE", "HANDLE"),
+                                List.of(
+                                        "STATUS", "MOVED", "TOTAL", "TARGET", "STARTED", "CREATOR", "FAILURE",
+                                        "HANDLE"),
                                 moves.stream().map(Listing::row).toList()));
             });
         }
@@ -169,6 +172,7 @@ public final class MoveCommands implements Runnable {
                     Long.toString(move.toMove()),
                     to.isEmpty() ? "sources" : to.substring(to.lastIndexOf(':') + 1),
                     move.started().toString(),
+                    move.creator(),
                     move.failureReason(),
                     move.taskHandle());
         }

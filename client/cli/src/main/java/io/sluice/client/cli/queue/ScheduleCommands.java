@@ -59,6 +59,8 @@ public final class ScheduleCommands implements Runnable {
         shown.put("created", schedule.created().toString());
         shown.put("message_bytes", schedule.messageBytes());
         shown.put("group", schedule.groupId());
+        shown.put("creator", schedule.creator());
+        shown.put("last_error", schedule.lastError());
         return shown;
     }
 
@@ -174,7 +176,7 @@ public final class ScheduleCommands implements Runnable {
                                 "schedules",
                                 found.stream().map(ScheduleCommands::shown).toList()),
                         () -> Output.table(
-                                        List.of("ID", "NEXT", "RULE", "RUNS", "BYTES"),
+                                        List.of("ID", "NEXT", "RULE", "RUNS", "BYTES", "CREATOR", "LAST_ERROR"),
                                         found.stream().map(Listing::row).toList())
                                 + "\n" + found.size() + " of " + total);
             });
@@ -198,7 +200,9 @@ public final class ScheduleCommands implements Runnable {
                     schedule.next().toString(),
                     ScheduleWhen.told(schedule.time()),
                     Long.toString(schedule.runs()),
-                    Integer.toString(schedule.messageBytes()));
+                    Integer.toString(schedule.messageBytes()),
+                    schedule.creator(),
+                    schedule.lastError());
         }
     }
 
