@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Serves a gRPC method with one request and a stream of responses, no faster than the caller reads.
@@ -21,13 +22,14 @@ public record EventCalls<Q, R>(Authenticator callers, UnaryCalls<Q, EventSource<
         implements ServerCallHandler<Q, R> {
     @Override
     public ServerCall.Listener<Q> startCall(ServerCall<Q, R> call, Metadata headers) {
-        CompletableFuture<Caller> caller = callers.of(headers, call.getAttributes());
+        // Called for each event, because the caller's key may be deleted while the call lasts.
+        Supplier<CompletableFuture<Caller>> caller = () -> callers.of(headers, call.getAttributes());
         return ServerCalls.<Q, R>asyncServerStreamingCall(
                         (request, responses) -> serve(caller, request, (ServerCallStreamObserver<R>) responses))
                 .startCall(call, headers);
     }
 
-    private void serve(CompletableFuture<Caller> caller, Q request, ServerCallStreamObserver<R> responses) {
+    private void serve(Supplier<CompletableFuture<Caller>> caller, Q request, ServerCallStreamObserver<R> responses) {
         AtomicReference<CompletableFuture<Void>> ready = new AtomicReference<>(new CompletableFuture<>());
         Runnable check = () -> {
             CompletableFuture<Void> awaited = Objects.requireNonNull(ready.get());
@@ -40,9 +42,10 @@ public record EventCalls<Q, R>(Authenticator callers, UnaryCalls<Q, EventSource<
         responses.setOnReadyHandler(check);
         responses.setOnCancelHandler(check);
         Reservation memory = GrpcAdmission.current().memory();
-        var unused = caller.thenCompose(known ->
+        var unused = caller.get()
+                .thenCompose(known ->
                         opening.begin(request, known, Optional.empty(), memory).reply())
-                .thenCompose(events -> events.run(event -> {
+                .thenCompose(events -> events.checkedBy(caller::get).run(event -> {
                     responses.onNext(event);
                     CompletableFuture<Void> next = new CompletableFuture<>();
                     ready.set(next);

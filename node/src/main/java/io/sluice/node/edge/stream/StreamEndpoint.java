@@ -53,7 +53,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
         this.puts = new PutOperations(routing, local, meters);
         this.iterators = new IteratorOperations(routing, local.tier(), parts.clockMillis());
         this.reads = new ReadOperations(routing, local, parts.clockMillis(), meters);
-        this.subscriptions = new ShardSubscriptions(parts, routing, local, iterators, reads, meters);
+        this.subscriptions = new ShardSubscriptions(parts, routing, targets, local, iterators, reads, meters);
         this.shards = new ReshardOperations(routing, local, parts.clockMillis());
     }
 

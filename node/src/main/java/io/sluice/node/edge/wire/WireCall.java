@@ -23,15 +23,21 @@ import io.sluice.node.edge.wire.shape.Structure;
 import io.sluice.node.edge.wire.shape.Value;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A single call, from decoding the request to its response. */
+/**
+ * A single call, from decoding the request to its response.
+ *
+ * @param keyCheck fails once the caller's key or role is gone
+ */
 record WireCall(
         RoutedRequest.Call choice,
         String requestId,
         ApiMetrics metrics,
         CallerRegions regions,
-        Optional<CallerAccount> account) {
+        Optional<CallerAccount> account,
+        Supplier<CompletableFuture<?>> keyCheck) {
     /** The reply on the heap, and its encoding in the buffers of the socket. */
     private static final int RESPONSE_COPIES = 2;
 
@@ -127,7 +133,7 @@ record WireCall(
         }
         if (reply instanceof EventSource<?> events) {
             return new EventStream(choice.operation(), choice.service().errors(), measure, call.memory())
-                    .response(events);
+                    .response(events.checkedBy(keyCheck));
         }
         // Before encoding by an estimate, and afterwards for what base64 and escapes have added.
         if (!CallMemory.admitResponse(call, ((Message) reply).getSerializedSize(), RESPONSE_COPIES)) {

@@ -172,6 +172,14 @@ public final class WireEndpoint implements HttpService {
                 .orElseGet(CompletableFuture::allOf);
     }
 
+    /** For a long call, whose signature has been verified. */
+    private CompletableFuture<?> checkKey(ServiceRequestContext context) {
+        return parts.verifier()
+                .<CompletableFuture<?>>map(verifier -> verifier.claimedAccount(
+                        UnverifiedRequest.of(context.request().headers(), context.rawPath(), HttpData.empty())))
+                .orElseGet(CompletableFuture::allOf);
+    }
+
     /** Operations answer their own errors, so one of the caller's that comes this far is about its credentials. */
     static void audit(ServiceRequestContext context, Throwable thrown) {
         if (Failures.cause(thrown) instanceof ApiFailure failure
@@ -244,7 +252,8 @@ public final class WireEndpoint implements HttpService {
             Optional<CallerAccount> account = caller.identity().trusted()
                     ? CallerAccount.of(came, parts.anybody().account())
                     : Optional.empty();
-            WireCall.Running running = new WireCall(call, id, parts.metrics(), regions, account)
+            WireCall.Running running = new WireCall(
+                            call, id, parts.metrics(), regions, account, () -> checkKey(context))
                     .begin(
                             invocation,
                             came.header(TRACE).orElse(""),

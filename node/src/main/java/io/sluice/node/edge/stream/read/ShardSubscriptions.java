@@ -15,6 +15,7 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.call.StatusMapping;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.shard.LocalShards;
@@ -42,11 +43,13 @@ import org.jspecify.annotations.Nullable;
 public final class ShardSubscriptions {
     private static final long LIFE_MILLIS = 300_000;
     private static final long CHECK_MILLIS = 500;
+    private static final long AUTHORIZE_MILLIS = 1_000;
     private static final long UNREAD_SECONDS_MAX = 60;
     private static final int OPEN_MAX = 5_000;
 
     private final ServiceParts parts;
     private final StreamRouting routing;
+    private final Targets targets;
     private final LocalShards local;
     private final IteratorOperations iterators;
     private final ReadOperations reads;
@@ -56,12 +59,14 @@ public final class ShardSubscriptions {
     public ShardSubscriptions(
             ServiceParts parts,
             StreamRouting routing,
+            Targets targets,
             LocalShards local,
             IteratorOperations iterators,
             ReadOperations reads,
             StreamMeters meters) {
         this.parts = parts;
         this.routing = routing;
+        this.targets = targets;
         this.local = local;
         this.iterators = iterators;
         this.reads = reads;
@@ -111,6 +116,7 @@ public final class ShardSubscriptions {
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private ShardIterator position;
         private long checkedMillis;
+        private long authorizedMillis = parts.clockMillis().getAsLong();
         private boolean shardEnded;
 
         Subscription(
@@ -145,6 +151,7 @@ public final class ShardSubscriptions {
             var unused = CompletableFuture.completedFuture(call)
                     .thenCompose(this::check)
                     .thenCompose(checked -> reads.read(call, map, List.of(page), waitMillis))
+                    .thenCompose(read -> authorize(call).thenApply(allowed -> read))
                     .thenCompose(read -> send.apply(event(page, read)).orTimeout(UNREAD_SECONDS_MAX, TimeUnit.SECONDS))
                     .whenCompleteAsync(
                             (sent, thrown) -> {
@@ -153,6 +160,9 @@ public final class ShardSubscriptions {
                                     CompletableFuture.delayedExecutor(
                                                     CHECK_MILLIS, TimeUnit.MILLISECONDS, local.readers())
                                             .execute(() -> step(send, waitMillis));
+                                } else if (thrown != null && StatusMapping.refusesCaller(Failures.error(thrown))) {
+                                    // AWS has no event for this. The caller subscribes again, and is told then.
+                                    ended.complete(null);
                                 } else if (thrown != null) {
                                     ended.completeExceptionally(
                                             thrown.getCause() instanceof TimeoutException
@@ -167,6 +177,15 @@ public final class ShardSubscriptions {
                                 }
                             },
                             local.readers());
+        }
+
+        /** After the read, which may have waited for records. */
+        private CompletableFuture<?> authorize(ApiCall call) {
+            long nowMillis = parts.clockMillis().getAsLong();
+            if (call.caller().identity().trusted() || Math.abs(nowMillis - authorizedMillis) < AUTHORIZE_MILLIS) {
+                return CompletableFuture.allOf();
+            }
+            return targets.consumer(call, consumer.arn()).thenRun(() -> authorizedMillis = nowMillis);
         }
 
         private SubscribeToShardResponse event(RecordPage page, GetRecordsResponse read) {
