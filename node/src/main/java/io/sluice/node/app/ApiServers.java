@@ -34,6 +34,8 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
 import io.sluice.node.edge.call.PauseDetector;
+import io.sluice.node.edge.creator.QueuePolicyPermissions;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.definition.DefinitionEndpoint;
 import io.sluice.node.edge.encryption.KeySurveys;
 import io.sluice.node.edge.item.ItemEndpoint;
@@ -59,6 +61,7 @@ import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.AwsModels;
 import io.sluice.node.edge.wire.shape.ServiceModel;
+import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
@@ -121,6 +124,7 @@ final class ApiServers {
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
         http.metricsAccess().use(access.callers(), edge.account());
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
+        Optional<WorkPermissions> work = workPermissions(queues, access, running);
         ProviderClients providers = ProviderSetup.open(config.topics(), access.mode(), running.members(), tasks);
         shutdown.add("providers", providers::close);
         DeliveryParts deliveries = deliveries(parts, edge, config.topics(), running, access, providers, http);
@@ -130,7 +134,7 @@ final class ApiServers {
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
         StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, readers);
         PipeSetup pipes = PipeSetup.of(
-                new PipeSetup.Parts(config, running, parts, access, providers, queues, streams, models),
+                new PipeSetup.Parts(config, running, parts, access, providers, queues, streams, models, work),
                 meters,
                 shutdown);
         ItemEndpoint items = new ItemEndpoint(parts);
@@ -275,6 +279,17 @@ final class ApiServers {
         tasks.until(signer::isPrepared, atOnce ? 50 : TimeUnit.MINUTES.toMillis(1), "envelope-key", prepare);
     }
 
+    /** Lets schedules and moves begin. Empty in development mode. */
+    private static Optional<WorkPermissions> workPermissions(
+            QueueEndpoint queues, AccessSetup access, ReplicationServices.Running running) {
+        Optional<WorkPermissions> work =
+                Optional.of(queues.workPermissions()).filter(any -> access.mode() == AccessMode.KEYS);
+        running.queuePermissions()
+                .complete(work.<QueuePermissions>map(checked -> new QueuePolicyPermissions(checked, running.tablets()))
+                        .orElse(QueuePermissions.UNCHECKED));
+        return work;
+    }
+
     /** Lets the deliveries of topics begin. */
     private static DeliveryParts deliveries(
             ServiceParts parts,
@@ -289,6 +304,8 @@ final class ApiServers {
         Optional<PolicyCache> policies = access.mode() == AccessMode.KEYS
                 ? Optional.of(new PolicyCache(parts.router(), QueueRouting.POLICIES))
                 : Optional.empty();
+        Optional<WorkPermissions> subscriptions = policies.map(any ->
+                new WorkPermissions(parts.router(), parts.region(), parts.clockMillis(), WorkPermissions.TOPICS));
         DeliveryParts delivery = new DeliveryParts(
                 parts.router(),
                 edge.region(),
@@ -296,6 +313,7 @@ final class ApiServers {
                 Optional.of(settings.signingCertUrl()).filter(url -> !url.isEmpty()),
                 signer,
                 policies,
+                subscriptions,
                 providers,
                 access.seal(),
                 parts.clockMillis(),

@@ -17,6 +17,7 @@ import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.item.ExpiryDuty;
 import io.sluice.node.leader.queue.QueueDuties;
+import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.leader.quota.NodeClusterReader;
 import io.sluice.node.leader.quota.QuotaGuard;
 import io.sluice.node.leader.quota.Refusals;
@@ -65,13 +66,14 @@ final class DutySetup {
 
     List<KindDuties> ofEachKind(
             CompletableFuture<Fanout.Factory> fanouts,
+            CompletableFuture<QueuePermissions> permissions,
             ShardWatch shardWatch,
             MemoryBudget memory,
             OutboundBudget outbound) {
         ExecutorService delivering = Executors.newFixedThreadPool(
                 Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("topic-delivery", true));
         shutdown.add("topic-delivery", delivering::shutdownNow);
-        QueueDuties queues = new QueueDuties(this::ownerOf, refusals.longPolls()::increment);
+        QueueDuties queues = new QueueDuties(this::ownerOf, refusals.longPolls()::increment, permissions);
         Gauge.builder("sluice.polls.waiting", queues, QueueDuties::waitingPolls)
                 .description("long polls that wait for messages on the tablets that this node leads")
                 .register(meters);

@@ -6,6 +6,7 @@ import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.NodeConfig.RemoteSettings;
 import io.sluice.node.app.tls.TrustedAuthorities;
 import io.sluice.node.edge.channel.ChannelEndpoint;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.firehose.FirehoseEndpoint;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.routing.QueueRouting;
@@ -66,7 +67,8 @@ record PipeSetup(
             ProviderClients providers,
             QueueEndpoint queues,
             StreamEndpoint streams,
-            AwsModels models) {}
+            AwsModels models,
+            Optional<WorkPermissions> permissions) {}
 
     static PipeSetup of(Parts parts, MeterRegistry meters, ShutdownSequence shutdown) throws StartException {
         ReplicationServices.Running running = parts.running();
@@ -104,7 +106,8 @@ record PipeSetup(
                 runningSteps(parts.config().dataDir()),
                 meters,
                 running.members().self(),
-                System::nanoTime);
+                System::nanoTime,
+                parts.permissions());
         PipeResources resources = parts.streams().resources();
         return new PipeSetup(
                 groups,

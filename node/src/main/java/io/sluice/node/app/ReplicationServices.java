@@ -55,6 +55,7 @@ import io.sluice.node.leader.FormatDuty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.MemberDuty;
+import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.leader.quota.UsageDuty;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.tier.TierReader;
@@ -142,6 +143,7 @@ final class ReplicationServices {
     private final CompletableFuture<CatalogCache> catalogLater = new CompletableFuture<>();
     private final CompletableFuture<Router> routerLater = new CompletableFuture<>();
     private final CompletableFuture<Fanout.Factory> fanoutsLater = new CompletableFuture<>();
+    private final CompletableFuture<QueuePermissions> permissionsLater = new CompletableFuture<>();
 
     ReplicationServices(
             NodeConfig config,
@@ -182,7 +184,7 @@ final class ReplicationServices {
         this.shutdown = shutdown;
     }
 
-    /** What the API layer needs from the layers below. It completes {@code fanouts}, which deliveries wait for. */
+    /** What the API layer needs from the layers below. It completes the futures, which duties wait for. */
     record Running(
             Members members,
             RaftHost tablets,
@@ -202,6 +204,7 @@ final class ReplicationServices {
             MemoryBudget memory,
             OutboundBudget outbound,
             CompletableFuture<Fanout.Factory> fanouts,
+            CompletableFuture<QueuePermissions> queuePermissions,
             PayloadCipher cipher,
             TierReport tierReport,
             ServingState serving) {}
@@ -395,6 +398,7 @@ final class ReplicationServices {
                 memory,
                 outbound,
                 fanoutsLater,
+                permissionsLater,
                 cipher,
                 tierReport,
                 new ServingState(members, on.host, on.catalog, on.router, on.reachability, System.nanoTime()));
@@ -416,7 +420,7 @@ final class ReplicationServices {
     private Leadership leadership(DutySetup duties, Timer timer) {
         ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
         shutdown.add("leader-work", leading::shutdownNow);
-        List<KindDuties> kinds = duties.ofEachKind(fanoutsLater, shardWatch, memory, outbound);
+        List<KindDuties> kinds = duties.ofEachKind(fanoutsLater, permissionsLater, shardWatch, memory, outbound);
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 

@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.BatchPlan;
@@ -10,6 +11,7 @@ import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -296,7 +298,7 @@ public sealed interface ConsumerCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Format.PIPE_RESOURCES;
+            return Math.max(Format.PIPE_RESOURCES, pipe.formatMin());
         }
 
         @Override
@@ -306,11 +308,12 @@ public sealed interface ConsumerCommand extends Command {
     }
 
     /** Replaces the settings of a pipe's resource, if they still have this version. */
-    record UpdateResource(ResourceId source, String group, long version, Bytes settings) implements ConsumerCommand {
+    record UpdateResource(ResourceId source, String group, long version, Bytes settings, Optional<Creator> creator)
+            implements ConsumerCommand {
 
         @Override
         public int formatMin() {
-            return Format.PIPE_RESOURCES;
+            return Math.max(Format.PIPE_RESOURCES, Creator.formatMin(creator));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -337,11 +338,12 @@ public sealed interface QueueCommand extends Command {
             ResourceId queue,
             Optional<Destination> destination,
             int perSecond,
-            @Proto(custom = "picking") Optional<BrowseFilter> picks)
+            @Proto(custom = "picking") Optional<BrowseFilter> picks,
+            Optional<Creator> creator)
             implements QueueCommand {
-        /** Moves all messages. */
-        public StartMove(ResourceId queue, Optional<Destination> destination, int perSecond) {
-            this(queue, destination, perSecond, Optional.empty());
+        @Override
+        public int formatMin() {
+            return Creator.formatMin(creator);
         }
 
         @Override

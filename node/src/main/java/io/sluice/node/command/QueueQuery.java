@@ -138,8 +138,12 @@ public sealed interface QueueQuery extends Query {
         }
     }
 
-    /** Lists the recurring schedules among the first that are due. Replies with {@link QueueReply.Schedules}. */
-    record DueSchedules(ResourceId queue) implements QueueQuery {
+    /**
+     * Lists the due schedules from a position on, as many as one entry runs. Replies with {@link QueueReply.Schedules}.
+     * Only a leader asks, and only its own replica.
+     */
+    @Proto("due_schedules_from")
+    record DueSchedules(ResourceId queue, long fromMillis, long fromNumber) implements QueueQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.dueSchedules(this, read);

@@ -1,6 +1,7 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Outgoing;
@@ -42,16 +43,17 @@ public sealed interface ScheduleCommand extends Command {
             Outgoing message,
             long dueMillis,
             Optional<Recurrence> recurrence,
-            boolean deduplicateNow)
+            boolean deduplicateNow,
+            Optional<Creator> creator)
             implements ScheduleCommand {
         public Schedule(
                 ResourceId queue, String id, Outgoing message, long dueMillis, Optional<Recurrence> recurrence) {
-            this(queue, id, message, dueMillis, recurrence, false);
+            this(queue, id, message, dueMillis, recurrence, false, Optional.empty());
         }
 
         @Override
         public int formatMin() {
-            return deduplicateNow ? Format.QUEUE_EXTENSIONS : Format.FIRST;
+            return Math.max(deduplicateNow ? Format.QUEUE_EXTENSIONS : Format.FIRST, Creator.formatMin(creator));
         }
 
         @Override
@@ -78,9 +80,16 @@ public sealed interface ScheduleCommand extends Command {
      * Changes when a schedule next sends. Replies with {@link QueueReply.Scheduled}.
      *
      * @param recurrence new rule, which restarts the count of runs; absent to keep the rule
+     * @param creator who takes the schedule over; absent if it keeps its creator
      */
-    record Reschedule(ResourceId queue, String id, long dueMillis, Optional<Recurrence> recurrence)
+    record Reschedule(
+            ResourceId queue, String id, long dueMillis, Optional<Recurrence> recurrence, Optional<Creator> creator)
             implements ScheduleCommand {
+        @Override
+        public int formatMin() {
+            return Creator.formatMin(creator);
+        }
+
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.reschedule(this, context);
@@ -97,15 +106,33 @@ public sealed interface ScheduleCommand extends Command {
     record Following(long schedule, long dueMillis, OptionalLong nextMillis) {}
 
     /**
+     * The due schedules that the leader has found permitted. All others stay due.
+     *
+     * @param fromMillis with {@code fromNumber}, the position in the order of due times at which the run begins
+     */
+    record Permitted(long fromMillis, long fromNumber, List<Long> schedules) {
+        public Permitted {
+            schedules = List.copyOf(schedules);
+        }
+    }
+
+    /**
      * Sends the messages that are due by log time, up to the limits per command. Replies with {@link QueueReply.Ran}. A
      * recurring schedule sends only if {@code following} has its next run.
      *
      * @param asOfMillis clock of the proposing leader when it computed {@code following}; decides which runs are missed
+     * @param permitted absent if every schedule may run
      */
     @Proto("schedule_run")
-    record Run(ResourceId queue, long asOfMillis, List<Following> following) implements ScheduleCommand {
+    record Run(ResourceId queue, long asOfMillis, List<Following> following, Optional<Permitted> permitted)
+            implements ScheduleCommand {
         public Run {
             following = List.copyOf(following);
+        }
+
+        @Override
+        public int formatMin() {
+            return permitted.isPresent() ? Format.SIXTEENTH : Format.FIRST;
         }
 
         @Override

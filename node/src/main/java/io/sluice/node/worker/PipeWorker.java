@@ -5,6 +5,7 @@ import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.edge.creator.Permit;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.model.Format;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 
 /**
  * This node as a member of a pipe's consumer group, for one version of the pipe's settings. It runs the pipe's loop on
- * the shards that it is given.
+ * the shards that it is given, as long as policies permit the pipe.
  */
 final class PipeWorker {
     private final GroupServices services;
@@ -38,6 +39,8 @@ final class PipeWorker {
     private final ShardFollower shards;
     private Optional<PipeLoop<?>> loop = Optional.empty();
     private Optional<OwnedPipe> owned = Optional.empty();
+    private Optional<Permit> permit = Optional.empty();
+    private boolean active;
     private boolean paused;
     private boolean draining;
 
@@ -137,7 +140,12 @@ final class PipeWorker {
     }
 
     void tick() {
-        serial.execute(() -> loop.ifPresent(PipeLoop::tick));
+        serial.execute(() -> {
+            if (permit.isPresent() && mayRun() != active) {
+                activate();
+            }
+            loop.ifPresent(PipeLoop::tick);
+        });
     }
 
     /**
@@ -166,12 +174,42 @@ final class PipeWorker {
     }
 
     private void activate() {
-        loop.ifPresent(running -> running.setActive(!paused && shards.hasShards()));
+        active = mayRun();
+        loop.ifPresent(running -> running.setActive(active));
+    }
+
+    /** Only a node that would deliver asks for the permission, and reports a refusal. */
+    private boolean mayRun() {
+        return !paused
+                && shards.hasShards()
+                && !draining
+                && permit.map(this::isGranted).orElse(true);
+    }
+
+    private boolean isGranted(Permit asked) {
+        boolean granted = asked.isGranted();
+        if (granted) {
+            health.permitted();
+        } else {
+            asked.refusal().ifPresent(health::refused);
+        }
+        return granted;
     }
 
     private void run(LocatedResource source) {
         var context = new PipeContext(
-                services, pipe, owned, source, shards, health, shared.steps(), serial, shared.clockNanos());
+                services,
+                pipe,
+                owned,
+                source,
+                shards,
+                health,
+                shared.steps(),
+                serial,
+                shared.clockNanos(),
+                shared.permissions());
+        permit = shared.permissions()
+                .map(permissions -> new Permit(() -> permissions.ofPipe(pipe, source), shared.clockNanos()));
         loop = Optional.of(PipeTarget.of(pipe).open(context, shared));
         loop.ifPresent(PipeLoop::start);
     }

@@ -142,7 +142,7 @@ final class AgeingTablet implements AutoCloseable {
         } else if (hint instanceof Effect.Due due && due.millis() <= nowMillis) {
             return Optional.of(new TabletCommand.Sweep(due.resource()));
         } else if (hint instanceof Effect.Scheduled scheduled && scheduled.nextMillis() <= nowMillis) {
-            return Optional.of(new ScheduleCommand.Run(scheduled.resource(), nowMillis, List.of()));
+            return Optional.of(new ScheduleCommand.Run(scheduled.resource(), nowMillis, List.of(), Optional.empty()));
         } else if (hint instanceof Effect.Moving moving && moving.nextMillis() <= nowMillis) {
             return Optional.of(new QueueCommand.ContinueMove(moving.resource()));
         }

@@ -206,7 +206,8 @@ final class CrowdedEntryTest {
     void aSelectiveMoveOfLargeMessagesStopsBeforeTheFirstThatItMayNotMove() {
         fillWithLargeDeadLetters(HEALTHY, 50);
         var to = new QueueCommand.Destination(REMOTE, AgeingTablet.ELSEWHERE, "remote");
-        tablet.apply(new QueueCommand.StartMove(HEALTHY, Optional.of(to), 0, Optional.of(BrowseFilter.ALL)));
+        tablet.apply(new QueueCommand.StartMove(
+                HEALTHY, Optional.of(to), 0, Optional.of(BrowseFilter.ALL), Optional.empty()));
 
         for (int steps = 1; steps <= 2; steps++) {
             tablet.pass(OldQueues.SECOND);

@@ -51,7 +51,7 @@ final class OldQueues {
             new QueueQuery.ListGroups(QUEUE, Optional.empty(), 0, Limits.GROUPS_PAGE_MAX),
             new QueueQuery.ListGroups(QUEUE, Optional.of(GroupState.PARKED), 0, Limits.GROUPS_PAGE_MAX),
             new QueueQuery.ListSchedules(QUEUE, 0, 0, Limits.PAGE_MAX),
-            new QueueQuery.DueSchedules(QUEUE),
+            new QueueQuery.DueSchedules(QUEUE, 0, 0),
             new QueueQuery.Trace(QUEUE, QUEUE, 1),
             new QueueQuery.CountMessages(0, 100),
             new TabletQuery.Sizes(SizePosition.FIRST, Optional.empty()),
@@ -78,7 +78,7 @@ final class OldQueues {
             new Event("a move", tablet -> {
                 tablet.pass(Duration.ofHours(2));
                 var to = new QueueCommand.Destination(REMOTE, AgeingTablet.ELSEWHERE, "remote");
-                tablet.apply(new QueueCommand.StartMove(QUEUE, Optional.of(to), 0));
+                tablet.apply(new QueueCommand.StartMove(QUEUE, Optional.of(to), 0, Optional.empty(), Optional.empty()));
                 tablet.pass(SECOND);
             }),
             Event.of("a purge", new QueueCommand.Purge(QUEUE, false), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES),
@@ -233,7 +233,7 @@ final class OldQueues {
                     new QueueCommand.Configure(queue, map("TraceRetentionPeriod", "60")),
                     new QueueCommand.Send(queue, List.of(message(0, "g"))),
                     schedule(tablet, queue, 1, BODY),
-                    new QueueCommand.StartMove(queue, Optional.empty(), 0)));
+                    new QueueCommand.StartMove(queue, Optional.empty(), 0, Optional.empty(), Optional.empty())));
         }
     }
 

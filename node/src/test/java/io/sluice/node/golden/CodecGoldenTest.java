@@ -118,7 +118,7 @@ final class CodecGoldenTest {
         for (MoveState state : MoveState.values()) {
             MoveRow row = new MoveRow(
                     state,
-                    new MoveRow.Terms(Optional.empty(), 0, 0, 0),
+                    new MoveRow.Terms(Optional.empty(), 0, 0, 0, Optional.empty()),
                     new MoveRow.Progress(0, 0, 0),
                     "",
                     Optional.empty());

@@ -66,7 +66,8 @@ record LeaseActions(Function<String, ResourceId> ids) {
                                 new TreeMap<>(),
                                 line.number("shards", 0));
                     case "resource-update" ->
-                        new ConsumerCommand.UpdateResource(id(), group(line), line.number("version", 1), Bytes.EMPTY);
+                        new ConsumerCommand.UpdateResource(
+                                id(), group(line), line.number("version", 1), Bytes.EMPTY, Optional.empty());
                     case "plan" ->
                         new ConsumerCommand.PlanBatch(
                                 id(),

@@ -82,7 +82,8 @@ final class MoveActions {
                                         0,
                                         Long.MAX_VALUE,
                                         line.find("where").orElse(""),
-                                        Optional.of(selection)))));
+                                        Optional.of(selection))),
+                        Optional.empty()));
             case "move-picked" ->
                 Optional.of(new QueueCommand.MoveSelected(
                         queues.apply(line.text("queue")),

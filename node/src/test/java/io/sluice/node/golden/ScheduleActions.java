@@ -37,7 +37,7 @@ final class ScheduleActions {
                         queue(line),
                         line.find("origin").map(queues).orElseGet(() -> queue(line)),
                         ScriptLine.sequence(line.text("sequence"))));
-            case "due-schedules" -> Optional.of(new QueueQuery.DueSchedules(queue(line)));
+            case "due-schedules" -> Optional.of(new QueueQuery.DueSchedules(queue(line), 0, 0));
             default -> Optional.empty();
         };
     }
@@ -48,7 +48,7 @@ final class ScheduleActions {
             case "cancel-schedule" -> Optional.of(new ScheduleCommand.Cancel(queue(line), line.text("id")));
             case "reschedule" ->
                 Optional.of(new ScheduleCommand.Reschedule(
-                        queue(line), line.text("id"), at(line.text("at")), recurrence(line)));
+                        queue(line), line.text("id"), at(line.text("at")), recurrence(line), Optional.empty()));
             case "run" ->
                 Optional.of(new ScheduleCommand.Run(
                         queue(line),
@@ -57,7 +57,8 @@ final class ScheduleActions {
                                 ? line.list("next").stream()
                                         .map(ScheduleActions::following)
                                         .toList()
-                                : List.of()));
+                                : List.of(),
+                        Optional.empty()));
             default -> Optional.empty();
         };
     }
@@ -79,7 +80,8 @@ final class ScheduleActions {
                 message,
                 at(line.text("at")),
                 recurrence(line),
-                line.has("deduplicate-now"));
+                line.has("deduplicate-now"),
+                Optional.empty());
     }
 
     private static Optional<Recurrence> recurrence(ScriptLine line) {

@@ -10,6 +10,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.queue.FakeRouter;
 import io.sluice.node.leader.queue.QueueDuties;
+import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.model.Bytes;
@@ -40,7 +41,12 @@ final class ConfirmedAnswersTest {
     private final Queue<Runnable> responses = new ArrayDeque<>();
     private final LedTablet leader = new LedTablet(
             new LeaderContext(TabletId.CATALOG, tablet.term, tablet, FakeRouter::new, timer, Runnable::run),
-            List.of(new QueueDuties(queue -> Optional.empty(), () -> {}), new StreamDuties(new ShardWatch())));
+            List.of(
+                    new QueueDuties(
+                            queue -> Optional.empty(),
+                            () -> {},
+                            CompletableFuture.completedFuture(QueuePermissions.UNCHECKED)),
+                    new StreamDuties(new ShardWatch())));
 
     @BeforeEach
     void createEmptyQueues() {

@@ -19,6 +19,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.leader.queue.MoveRunner;
+import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
@@ -328,7 +329,8 @@ final class OutboxDispatcherTest {
 
     @Test
     void aMoveIsSteppedWhenItIsDueAndOnceAtATime() {
-        Duty moves = MoveRunner.duty(home.context(HOME, work::add));
+        Duty moves = MoveRunner.duty(
+                home.context(HOME, Runnable::run), CompletableFuture.completedFuture(QueuePermissions.UNCHECKED));
         moves.notice(new Effect.Moving(ORDERS, home.nowMillis() + 100));
         moves.tick();
         assertThat(home.proposed).isEmpty();

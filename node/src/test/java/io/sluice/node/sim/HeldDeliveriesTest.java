@@ -14,6 +14,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.DeliveryMeters;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,8 @@ final class HeldDeliveriesTest {
     private final Map<String, CatalogReply.Placed> queues = new TreeMap<>();
     private final DeliveryMeters meters = DeliveryMeters.of(new SimpleMeterRegistry());
     private int format = Format.NEWEST;
+    private boolean checksSubscriptions;
+    private long backlogBytes = Limits.TOPIC_BACKLOG_BYTES_MAX;
     private SimulatedRouter router;
     private CatalogReply.Placed topic;
     private TopicDelivery delivery;
@@ -143,6 +147,53 @@ final class HeldDeliveriesTest {
         assertThat(meters.dropped().count()).isOne();
     }
 
+    @Test
+    void aRefusedSubscriberWaitsAloneAndGetsNoDeadLetters() {
+        backlogBytes = 0;
+        long subscription = subscribeWithoutPermission();
+        createQueue(FOREIGN, "dead");
+        redrive(subscription, "dead");
+        publish(3);
+        assertThat(List.of(stored("other"), stored("refused"), stored("dead"))).containsExactly(3, 0, 0);
+
+        send(new TopicCommand.Configure(topic.resource(), "Policy", """
+                {"Statement": [{"Effect": "Allow", "Principal": {"AWS": "%s"}, "Action": "sns:Subscribe"}]}
+                """.formatted(FOREIGN)));
+        router.await(delivery.checkForRoom());
+        deliverAll();
+        assertThat(stored("refused")).isEqualTo(3);
+        assertThat(meters.dropped().count()).isZero();
+    }
+
+    @Test
+    void anotherAccountWithoutPermissionKeepsNoLargeBacklog() {
+        subscribeWithoutPermission();
+        publish(3);
+
+        assertThat(List.of(stored("other"), stored("refused"))).containsExactly(3, 0);
+        assertThat(delivery.hasLaggingSubscribers()).isFalse();
+        assertThat(meters.dropped().count()).isEqualTo(3);
+    }
+
+    @Test
+    void endingARefusedSubscriptionFreesItsTopicAndDeliversNothing() {
+        backlogBytes = 0;
+        long subscription = subscribeWithoutPermission();
+        publish(3);
+        send(new TopicCommand.Unsubscribe(topic.resource(), subscription));
+        deliverAll();
+
+        assertThat(stored("refused")).isZero();
+        assertThat(delivery.hasLaggingSubscribers()).isFalse();
+    }
+
+    private long subscribeWithoutPermission() {
+        checksSubscriptions = true;
+        begin("t");
+        subscribe(OWN, "sqs", createQueue(OWN, "other"));
+        return subscribe(FOREIGN, "sqs", createQueue(FOREIGN, "refused"));
+    }
+
     private void begin(String name) {
         router = new SimulatedRouter(
                 1,
@@ -161,17 +212,19 @@ final class HeldDeliveriesTest {
                         topic.tablet(),
                         query -> withFullJournal(leader(topic).query(query, 0)),
                         router,
-                        new SimulatedEndpoints(router).fanouts(),
+                        new SimulatedEndpoints(router)
+                                .fanouts(Optional.of(new WorkPermissions(
+                                                router, "us-east-1", router.tasks::nowMillis, WorkPermissions.TOPICS))
+                                        .filter(any -> checksSubscriptions)),
                         meters,
                         MemoryBudget.ofHeap(),
                         Runnable::run),
                 topic.resource());
     }
 
-    private static Reply withFullJournal(Reply reply) {
+    private Reply withFullJournal(Reply reply) {
         return reply instanceof TopicReply.Undelivered work
-                ? new TopicReply.Undelivered(
-                        work.revision(), work.messages(), work.replays(), Limits.TOPIC_BACKLOG_BYTES_MAX, false)
+                ? new TopicReply.Undelivered(work.revision(), work.messages(), work.replays(), backlogBytes, false)
                 : reply;
     }
 

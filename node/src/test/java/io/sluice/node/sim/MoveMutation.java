@@ -18,6 +18,7 @@ import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -129,7 +130,8 @@ enum MoveMutation implements Mistake {
                             start.queue(),
                             start.destination(),
                             start.perSecond(),
-                            start.picks().map(MoveFaultInjection::whatever))
+                            start.picks().map(MoveFaultInjection::whatever),
+                            Optional.empty())
                     : command;
         }
     },

@@ -71,7 +71,8 @@ final class MoveWorkload {
             return redrive(queue);
         }
         if (what < 960) {
-            return new QueueCommand.StartMove(queue, destination(queue), random.one(List.of(0, 5, 50, 500)));
+            return new QueueCommand.StartMove(
+                    queue, destination(queue), random.one(List.of(0, 5, 50, 500)), Optional.empty(), Optional.empty());
         }
         if (what < 990) {
             return new QueueCommand.CancelMove(queue, 1 + random.below(8));
@@ -113,7 +114,8 @@ final class MoveWorkload {
                 queue,
                 to,
                 random.one(List.of(0, 5, 50)),
-                Optional.of(new BrowseFilter(states, "", 0, Long.MAX_VALUE, "", Optional.of(selection))));
+                Optional.of(new BrowseFilter(states, "", 0, Long.MAX_VALUE, "", Optional.of(selection))),
+                Optional.empty());
     }
 
     /** Takes back what a redrive out of a queue has brought, from a queue that it may have brought it to. */

@@ -114,7 +114,8 @@ final class PipeNode {
                 new RunningSteps(outside.steps(), any -> {}),
                 meters,
                 id,
-                () -> TimeUnit.MILLISECONDS.toNanos(cluster.tasks.nowMillis())));
+                () -> TimeUnit.MILLISECONDS.toNanos(cluster.tasks.nowMillis()),
+                Optional.of(queues.workPermissions()).filter(any -> cluster.checksPipes)));
         services = bind(Stream.of(
                 queues,
                 streams,

@@ -153,6 +153,7 @@ final class QueueFilterTest {
                 "",
                 Optional.empty(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         var create = new ConsumerCommand.CreatePipe(twin, List.of());
         return cluster.await(cluster.router.send(TabletId.CATALOG, create));

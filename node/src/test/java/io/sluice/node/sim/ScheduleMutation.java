@@ -42,7 +42,8 @@ enum ScheduleMutation implements Mistake {
         @Override
         public Command command(Command command, Tx tx) {
             return command instanceof ScheduleCommand.Cancel cancel
-                    ? new ScheduleCommand.Reschedule(cancel.queue(), cancel.id(), 4_000_000_000_000L, Optional.empty())
+                    ? new ScheduleCommand.Reschedule(
+                            cancel.queue(), cancel.id(), 4_000_000_000_000L, Optional.empty(), Optional.empty())
                     : command;
         }
     },
@@ -81,7 +82,7 @@ enum ScheduleMutation implements Mistake {
         if (command instanceof ScheduleCommand.Run run) {
             List<Following> following =
                     run.following().stream().map(this::following).toList();
-            return new ScheduleCommand.Run(run.queue(), run.asOfMillis(), following);
+            return new ScheduleCommand.Run(run.queue(), run.asOfMillis(), following, Optional.empty());
         }
         return command instanceof ScheduleCommand.Schedule made
                 ? new ScheduleCommand.Schedule(

@@ -116,7 +116,8 @@ final class ScheduleSimulation {
         if (what < 75) {
             return new ScheduleCommand.Cancel(queue, id);
         }
-        return new ScheduleCommand.Reschedule(queue, id, dueMillis(), what < 90 ? Optional.empty() : rule());
+        return new ScheduleCommand.Reschedule(
+                queue, id, dueMillis(), what < 90 ? Optional.empty() : rule(), Optional.empty());
     }
 
     private Command schedule(ResourceId queue) {
@@ -158,16 +159,17 @@ final class ScheduleSimulation {
         ResourceId queue = random.percent(50) ? ORDERS : STEPS;
         cluster.leader().ifPresent(leader -> {
             long asOfMillis = tasks.nowMillis() + leader.skewMillis;
-            Reply reply = leader.query(new QueueQuery.DueSchedules(queue), asOfMillis);
+            Reply reply = leader.query(new QueueQuery.DueSchedules(queue, 0, 0), asOfMillis);
             List<Following> following = new ArrayList<>();
             if (reply instanceof QueueReply.Schedules due) {
-                due.entries()
+                due.entries().stream()
+                        .filter(one -> one.recurrence().isPresent())
                         .forEach(one -> following.add(new Following(
                                 one.number(),
                                 one.dueMillis(),
                                 Recurrences.following(one.recurrence().orElseThrow(), one.dueMillis(), asOfMillis))));
             }
-            Command run = new ScheduleCommand.Run(queue, asOfMillis, following);
+            Command run = new ScheduleCommand.Run(queue, asOfMillis, following, Optional.empty());
             tasks.after(random.percent(80) ? 1 : random.below(3_000), () -> propose(run));
         });
         tasks.after(50 + random.below(quiet ? 2_000 : 200), this::alarm);

@@ -3,6 +3,7 @@ package io.sluice.node.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.resource.JsonObjects;
@@ -52,6 +53,10 @@ final class SimulatedEndpoints implements Providers {
     }
 
     Fanout.Factory fanouts() {
+        return fanouts(Optional.empty());
+    }
+
+    Fanout.Factory fanouts(Optional<WorkPermissions> subscriptions) {
         return new TopicFanouts(new DeliveryParts(
                 router,
                 "us-east-1",
@@ -59,6 +64,7 @@ final class SimulatedEndpoints implements Providers {
                 Optional.empty(),
                 SIGNER,
                 Optional.empty(),
+                subscriptions,
                 this,
                 SecretSeal.none(),
                 router.tasks::nowMillis,

@@ -46,6 +46,9 @@ final class SimulatedRouter implements Router, ReplyChecker {
     /** What the nodes are told that all of them understand. */
     int format = Format.NEWEST;
 
+    /** Whether the nodes that start from now on evaluate policies for their pipes. */
+    boolean checksPipes;
+
     /** How far the nodes' own clocks are ahead. */
     long clockAheadMillis;
 

@@ -17,6 +17,7 @@ public final class Policy {
     private static final Set<String> ELEMENTS = Set.of("Version", "Id", "Statement");
 
     private final List<Statement> statements;
+    private final List<Statement> forUnknownCaller;
     private final Optional<String> problem;
     private final boolean readsTags;
 
@@ -24,8 +25,13 @@ public final class Policy {
     private final Map<String, List<String>> tags;
 
     private Policy(
-            List<Statement> statements, Optional<String> problem, boolean readsTags, Map<String, List<String>> tags) {
+            List<Statement> statements,
+            List<Statement> forUnknownCaller,
+            Optional<String> problem,
+            boolean readsTags,
+            Map<String, List<String>> tags) {
         this.statements = List.copyOf(statements);
+        this.forUnknownCaller = List.copyOf(forUnknownCaller);
         this.problem = problem;
         this.readsTags = readsTags;
         this.tags = tags;
@@ -62,10 +68,13 @@ public final class Policy {
         boolean understood = parser.hasOnly(policy, ELEMENTS, "the element");
         JsonNode statements = policy.path("Statement");
         List<Statement> read = new ArrayList<>();
+        List<Statement> forUnknownCaller = new ArrayList<>();
         for (JsonNode statement : statements.isArray() ? statements : List.of(statements)) {
             read.add(Statement.of(statement, understood, parser));
+            UnknownCallers.statement(statement)
+                    .ifPresent(kept -> forUnknownCaller.add(Statement.of(kept, understood, parser)));
         }
-        return new Policy(read, parser.problem(), parser.readsTags(), Map.of());
+        return new Policy(read, forUnknownCaller, parser.problem(), parser.readsTags(), Map.of());
     }
 
     /** Names the first part of a well-formed policy that Sluice cannot evaluate. */
@@ -94,8 +103,17 @@ public final class Policy {
     public Policy withTags(Map<String, String> ofResource) {
         return readsTags
                 ? new Policy(
-                        statements, problem, true, RequestContext.byConditionKey(ConditionKey.RESOURCE_TAG, ofResource))
+                        statements,
+                        forUnknownCaller,
+                        problem,
+                        true,
+                        RequestContext.byConditionKey(ConditionKey.RESOURCE_TAG, ofResource))
                 : this;
+    }
+
+    /** As it applies to work whose creator was not stored: see {@link UnknownCallers}. */
+    public Policy forUnknownCaller() {
+        return new Policy(forUnknownCaller, forUnknownCaller, problem, readsTags, tags);
     }
 
     /** Evaluates the policy for a request. */

@@ -15,6 +15,7 @@ import io.sluice.api.v1.UpdateChannelRequest;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.PipeCreation;
 import io.sluice.node.edge.stream.StreamTags;
@@ -99,7 +100,7 @@ public record ChannelEndpoint(
         ResourceName id = resources.name(KIND, request.getChannelArn());
         return resources
                 .find(call, id)
-                .thenCompose(found -> resources.update(
+                .thenCompose(found -> resources.updateAndTakeOver(
                         call,
                         found,
                         request.getRequestId(),
@@ -161,6 +162,7 @@ public record ChannelEndpoint(
                 .setChannelArn(services.routing().arn(found.id()))
                 .setChannelStatus("ACTIVE")
                 .setChannelStatusReason(found.pipe().lastError())
+                .setCreator(Creators.arn(found.pipe().creator()))
                 .setChannelCreationTimestamp(found.resource().createdMillis());
         shown.getStreamConfigurationListBuilder(0)
                 .setStreamCreationTimestamp(found.resource().sourceCreatedMillis());

@@ -128,7 +128,8 @@ record DeliveryStreamLifecycle(
                         call,
                         found.id(),
                         before.toBuilder().setDestinations(0, destination).build()))
-                .thenCompose(settings -> resources.update(call, found, request.getRequestId(), version, settings));
+                .thenCompose(settings ->
+                        resources.updateAndTakeOver(call, found, request.getRequestId(), version, settings));
     }
 
     /** Whoever chooses where a stream's records go can read them. */

@@ -26,6 +26,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.stream.StreamTags;
 import io.sluice.node.edge.stream.group.HandlerAccess;
@@ -111,7 +112,8 @@ record DeliveryStreams(PipeResources resources, HandlerAccess pipes) {
                 .setVersionId(Long.toString(current.version()))
                 .setCreateTimestamp(found.resource().createdMillis())
                 .setPaused(found.pipe().paused())
-                .setLastError(found.pipe().lastError());
+                .setLastError(found.pipe().lastError())
+                .setCreator(Creators.arn(found.pipe().creator()));
         if (current.version() > 1) {
             shown.setLastUpdateTimestamp(current.millis());
         }

@@ -17,6 +17,7 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.LeaderAddresses;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
@@ -79,6 +80,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private final ConsumerStreams sessions;
     private final QueueRouting routing;
     private final Receipts receipts;
+    private final WorkPermissions work;
 
     /**
      * The dependencies of the endpoint.
@@ -108,6 +110,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
         ResourceAuthorizer authorizer = new ResourceAuthorizer(
                 parts.router(), parts.addresses().region(), QueueRouting.POLICIES, parts.timer(), parts.clockMillis());
         this.routing = new QueueRouting(parts.router(), parts.addresses(), authorizer);
+        this.work = new WorkPermissions(
+                parts.router(), parts.addresses().region(), parts.clockMillis(), QueueRouting.POLICIES);
         Digests digests = new Digests();
         CallIds ids = parts.ids();
         MessageValidator validator = new MessageValidator(digests, parts.cipher());
@@ -129,13 +133,13 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.directory = new QueueDirectory(routing, parts.addresses());
         this.settings = new QueueSettings(routing, parts.addresses(), ids, targets);
         this.sources = new DeadLetterSources(routing, parts.addresses());
-        this.moves = new MoveOperations(routing, parts.addresses(), ids);
+        this.moves = new MoveOperations(routing, parts.addresses(), ids, work);
         this.browse = new BrowseOperations(routing, parts.addresses(), parts.cipher());
         this.redrives = new RedriveOperations(routing, parts.addresses(), ids);
         this.tags = new TagOperations(routing, ids);
         this.traces = new TraceOperations(routing);
         this.schedules = new ScheduleOperations(
-                routing, ids, validator, digests, new ScheduleTimes(parts.clockMillis()), parts.cipher());
+                routing, ids, validator, digests, new ScheduleTimes(parts.clockMillis()), parts.cipher(), work);
         this.permissions = new PermissionOperations(routing, parts.addresses(), ids);
         this.sends = new SendOperations(routing, ids, validator, new ExtendedQueues(routing, parts.clockMillis()));
         this.receives = new ReceiveOperations(routing, ids, parts.receipts(), views);
@@ -153,6 +157,10 @@ public final class QueueEndpoint implements ServiceEndpoint {
 
     public QueueRouting routing() {
         return routing;
+    }
+
+    public WorkPermissions workPermissions() {
+        return work;
     }
 
     public SendOperations sends() {

@@ -7,6 +7,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -61,7 +62,13 @@ public record PipeCreation(
                         call,
                         TabletId.CATALOG,
                         id.step(1),
-                        new ConsumerCommand.CreateResource(pipe, positions, settings, tags, ownShards))
+                        new ConsumerCommand.CreateResource(
+                                pipe.takenOverBy(
+                                        Creators.of(call, services.routing().format(TabletId.CATALOG))),
+                                positions,
+                                settings,
+                                tags,
+                                ownShards))
                 .thenApply(reply -> StreamErrors.expect(
                         Reply.class,
                         reply,

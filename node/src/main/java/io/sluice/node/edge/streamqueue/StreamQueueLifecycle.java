@@ -26,6 +26,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.PipeCreation;
@@ -177,7 +178,7 @@ record StreamQueueLifecycle(GroupServices services, PipeResources resources) {
         settings.getQueueAttributesBuilder()
                 .mergeFrom(request.getQueueAttributes())
                 .clearDeadLetterConfiguration();
-        return resources.update(
+        return resources.updateAndTakeOver(
                 call, found, request.getRequestId(), found.resource().current().version(), settings.build());
     }
 
@@ -231,6 +232,8 @@ record StreamQueueLifecycle(GroupServices services, PipeResources resources) {
                 .setQueueName(found.name())
                 .setQueueArn(services.routing().arn(found.id()))
                 .setQueueStatus("ACTIVE")
+                .setCreator(Creators.arn(found.pipe().creator()))
+                .setLastError(found.pipe().lastError())
                 .setQueueCreationTimestamp(found.resource().createdMillis());
         shown.getStreamConfigurationListBuilder(0)
                 .setStreamArn(resources.streamOf(found).getStreamArn());

@@ -11,13 +11,15 @@ import io.sluice.node.leader.TimedDuty;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.MoveState;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
  * Advances the moves out of the resources of one led tablet by proposing each step when it is due. The state machine
- * decides how much a step moves, so a superfluous step has no effect.
+ * decides how much a step moves, so a superfluous step has no effect. No step is proposed while a move is not
+ * permitted.
  */
 public final class MoveRunner implements TimedDuty.Step {
     private static final CompletableFuture<Reply> DONE = CompletableFuture.completedFuture(Reply.Done.DONE);
@@ -26,13 +28,15 @@ public final class MoveRunner implements TimedDuty.Step {
     private static final long TICK_MILLIS = 100;
 
     private final LeaderContext context;
+    private final CompletableFuture<QueuePermissions> permissions;
 
-    private MoveRunner(LeaderContext context) {
+    private MoveRunner(LeaderContext context, CompletableFuture<QueuePermissions> permissions) {
         this.context = context;
+        this.permissions = permissions;
     }
 
-    public static Duty duty(LeaderContext context) {
-        return new TimedDuty(context, TICK_MILLIS, new MoveRunner(context));
+    public static Duty duty(LeaderContext context, CompletableFuture<QueuePermissions> permissions) {
+        return new TimedDuty(context, TICK_MILLIS, new MoveRunner(context, permissions));
     }
 
     @Override
@@ -44,11 +48,27 @@ public final class MoveRunner implements TimedDuty.Step {
 
     @Override
     public CompletableFuture<Boolean> run(ResourceId resource) {
+        return permissions
+                .thenComposeAsync(ready -> isPermitted(resource, ready), context.executor())
+                .thenCompose(permitted -> permitted ? step(resource) : DONE)
+                .thenApply(done -> false);
+    }
+
+    /** Without a running move, a step only tells this leader that there is none. */
+    private CompletableFuture<Boolean> isPermitted(ResourceId resource, QueuePermissions ready) {
+        return context.read(new QueueQuery.ListMoves(resource), QueueReply.Moves.class).stream()
+                .flatMap(listed -> listed.moves().stream())
+                .filter(move -> move.state() == MoveState.RUNNING)
+                .findFirst()
+                .map(move -> ready.mayMove(context.tablet(), resource, move))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
+    }
+
+    private CompletableFuture<Reply> step(ResourceId resource) {
         return context.propose(new QueueCommand.ContinueMove(resource))
                 .thenCompose(reply -> reply instanceof QueueReply.SelectiveMoveStep pick
                         ? search(resource, pick, new SelectedMessages(pick))
-                        : DONE)
-                .thenApply(done -> false);
+                        : DONE);
     }
 
     /** Searches for the messages that a selective move takes, without blocking the log, and proposes to move them. */

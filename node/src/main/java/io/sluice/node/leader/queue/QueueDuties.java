@@ -8,20 +8,32 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.quota.AccountState;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The duties of queues. All tablets of a node share one limit on long polls. */
 public final class QueueDuties implements KindDuties {
     private final LongPollLimit limit;
+    private final CompletableFuture<QueuePermissions> permissions;
 
-    /** @param refusedByQuota told of each poll that is refused because of its account's quota */
-    public QueueDuties(Function<ResourceId, Optional<AccountState>> owners, Runnable refusedByQuota) {
+    /**
+     * @param refusedByQuota told of each poll that is refused because of its account's quota
+     * @param permissions schedules and moves wait for it
+     */
+    public QueueDuties(
+            Function<ResourceId, Optional<AccountState>> owners,
+            Runnable refusedByQuota,
+            CompletableFuture<QueuePermissions> permissions) {
+        this.permissions = permissions;
         this.limit = new LongPollLimit(LongPollLimit.MAX, owners, refusedByQuota);
     }
 
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
-        return List.of(new PollDuty(context, limit, outbox), MoveRunner.duty(context), ScheduleRunner.duty(context));
+        return List.of(
+                new PollDuty(context, limit, outbox),
+                MoveRunner.duty(context, permissions),
+                ScheduleRunner.duty(context, permissions));
     }
 
     /** Number of long polls that wait on all tablets that this node leads. */

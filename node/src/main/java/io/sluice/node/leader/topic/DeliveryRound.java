@@ -40,7 +40,15 @@ final class DeliveryRound {
 
     private int filtered;
 
-    DeliveryRound(Destinations destinations, List<Fanout.Route> routes, List<JournalBatch> batches) {
+    private final List<AttemptReport> withheldReports = new ArrayList<>();
+    private int withheld;
+
+    /** @param passedOver by index, the refusals of the routes whose messages are dropped */
+    DeliveryRound(
+            Destinations destinations,
+            List<Fanout.Route> routes,
+            Map<Integer, String> passedOver,
+            List<JournalBatch> batches) {
         this.destinations = destinations;
         List<Fanout.Message> opened = batches.stream()
                 .map(batch -> destinations.fanout().open(batch, destinations.replay() != 0))
@@ -56,6 +64,12 @@ final class DeliveryRound {
         for (Fanout.Route route : routes) {
             List<Fanout.Message> wanted =
                     messages.stream().filter(message -> message.matches(route)).toList();
+            String refusal = passedOver.get(route.index());
+            if (refusal != null) {
+                withheld += wanted.size();
+                wanted.stream().limit(1).forEach(first -> withheldReports.add(failure(route, first, refusal)));
+                continue;
+            }
             // Signs here, and not on the threads that complete calls.
             boolean parallel = destinations.fanout().signs(route) && wanted.size() >= PARALLEL_MESSAGES_MIN;
             (parallel ? wanted.parallelStream() : wanted.stream()).forEach(message -> message.item(route));
@@ -72,7 +86,10 @@ final class DeliveryRound {
 
     /** A round of as many of the messages as have the same subscription versions; at least one. */
     static DeliveryRound live(
-            Destinations destinations, Predicate<Fanout.Route> included, List<JournalBatch> messages) {
+            Destinations destinations,
+            Predicate<Fanout.Route> included,
+            Map<Integer, String> passedOver,
+            List<JournalBatch> messages) {
         long first = messages.get(0).first();
         List<Fanout.Route> all = destinations.fanout().routes();
         List<Fanout.Route> routes = all.stream()
@@ -83,7 +100,7 @@ final class DeliveryRound {
                 .flatMapToLong(version -> LongStream.of(version.from(), version.until()))
                 .filter(change -> change > first)
                 .reduce(first + Math.min(messages.size(), PAIRS_MAX / (routes.size() + 1)), Math::min);
-        return new DeliveryRound(destinations, routes, messages.subList(0, (int) (end - first)));
+        return new DeliveryRound(destinations, routes, passedOver, messages.subList(0, (int) (end - first)));
     }
 
     /** About what a round of these messages holds at most. */
@@ -109,7 +126,7 @@ final class DeliveryRound {
             Map<Integer, Transfer.Refusal> refusals = new HashMap<>();
             refused.forEach(refusal -> refusals.put(refusal.transfer().route().index(), refusal));
             List<Transfer> failed = new ArrayList<>();
-            List<AttemptReport> reports = new ArrayList<>();
+            List<AttemptReport> reports = new ArrayList<>(withheldReports);
             for (Transfer all : matched) {
                 Fanout.Route route = all.route();
                 Optional<Transfer.Refusal> refusal = Optional.ofNullable(refusals.get(route.index()));
@@ -143,7 +160,7 @@ final class DeliveryRound {
                         .increment(countToResources(direct.stream())
                                 - countToResources(refused.stream().map(Transfer.Refusal::transfer)));
                 meters.deadLettered().increment(deadLettered);
-                meters.dropped().increment(count(failed.stream()) - deadLettered);
+                meters.dropped().increment(withheld + count(failed.stream()) - deadLettered);
                 return reports;
             });
         });

@@ -41,6 +41,15 @@ public interface Fanout {
     /** Whether the route's messages are signed, which takes far longer than all else. */
     boolean signs(Route route);
 
+    /**
+     * Why the topic's policy does not let a route get messages now; empty if it does.
+     *
+     * @param home the topic's tablet
+     */
+    default CompletableFuture<Optional<String>> refusal(Route route, TabletId home) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
     /** Whether a queue or a stream lets the topic send to it. */
     CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed);
 

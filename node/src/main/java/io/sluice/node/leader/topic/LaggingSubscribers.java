@@ -2,6 +2,7 @@ package io.sluice.node.leader.topic;
 
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.DeliveryProgress;
@@ -19,8 +20,9 @@ import java.util.stream.Collectors;
 
 /**
  * The subscribers of one topic that live rounds leave out, because a tablet that they need was unavailable, they were
- * full, or their next message cannot be read. Each has its own position in the journal, from which it catches up. For
- * one round at a time; {@link #require}, {@link #awaitRoom} and the methods for retries are thread-safe.
+ * full or refused by its policy, or their next message cannot be read. Each has its own position in the journal, from
+ * which it catches up. For one round at a time; {@link #require}, {@link #awaitRoom} and the methods for retries are
+ * thread-safe.
  */
 final class LaggingSubscribers {
     private final TabletId home;
@@ -44,6 +46,8 @@ final class LaggingSubscribers {
 
     private volatile boolean archiveRefused;
 
+    private volatile boolean backlogLarge;
+
     /** Successive subscriptions of one queue or stream share its cursor, so they lag together. */
     private record Key(Optional<ResourceName> resource, long subscription) {
         static Key of(Fanout.Route route) {
@@ -65,6 +69,7 @@ final class LaggingSubscribers {
         unavailable = tablets;
         full = fullQueues.beginRound(topic, this::furthestBehind);
         resting = Set.copyOf(toRetry);
+        backlogLarge = topic.backlogBytes() >= Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
         found.clear();
         archiveOnly = false;
         archiveRefused = false;
@@ -73,6 +78,11 @@ final class LaggingSubscribers {
     /** A full queue then waits without a position, because the journal need keep nothing for it. */
     void readOnlyArchive() {
         archiveOnly = true;
+    }
+
+    /** Whether a subscriber that waits for this round would keep a backlog that has reached half of its limit. */
+    boolean addsToLargeBacklog() {
+        return backlogLarge && !archiveOnly;
     }
 
     /** Whether a route has no earlier messages to get, and its queue was not full. */

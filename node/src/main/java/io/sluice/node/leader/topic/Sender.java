@@ -18,7 +18,10 @@ public interface Sender {
      */
     CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis, Runnable written);
 
-    /** True while the endpoint has asked to get no requests at all, and after a restore until it is resumed. */
+    /**
+     * True while the endpoint has asked to get no requests at all, while the topic's policy refuses the subscription,
+     * and after a restore until it is resumed.
+     */
     default boolean isPaused() {
         return false;
     }

@@ -270,8 +270,29 @@ public final class TopicDelivery {
 
     private CompletableFuture<Boolean> deliver(
             Fanout compiled, Predicate<Fanout.Route> included, List<JournalBatch> messages, LongConsumer reached) {
+        JournalBatch first = messages.getFirst();
+        List<Fanout.Route> routes = compiled.routes().stream()
+                .filter(route -> route.subscription().appliesTo(first.first()) && included.test(route))
+                .toList();
+        return refusedRoutes(compiled)
+                .run(routes, first, passedOver -> deliver(compiled, included, passedOver, messages, reached));
+    }
+
+    private RefusedRoutes refusedRoutes(Fanout compiled) {
+        return new RefusedRoutes(compiled, parts.tablet(), lagging, parts.executor());
+    }
+
+    private CompletableFuture<Boolean> deliver(
+            Fanout compiled,
+            Predicate<Fanout.Route> included,
+            Map<Integer, String> passedOver,
+            List<JournalBatch> messages,
+            LongConsumer reached) {
         DeliveryRound round = DeliveryRound.live(
-                new Destinations(parts.router(), parts.tablet(), topic, compiled, 0, lagging), included, messages);
+                new Destinations(parts.router(), parts.tablet(), topic, compiled, 0, lagging),
+                included,
+                passedOver,
+                messages);
         // Earlier rounds are trimmed meanwhile. That may take longer than a round, because it waits behind publishes.
         CompletableFuture<?> room = advancing.size() < ADVANCING_MAX ? CompletableFuture.allOf() : advancing.remove();
         return round.run(parts.meters()).thenCombine(room, (refused, advanced) -> {
@@ -308,14 +329,25 @@ public final class TopicDelivery {
         return withMemory(
                 memory,
                 routeBytes(fanoutBytes) + DeliveryRound.heapBytes(route, messages),
-                () -> replay(compiled, replay, route, messages));
+                () -> messages.isEmpty()
+                        ? replay(compiled, replay, route, Map.of(), messages)
+                        : refusedRoutes(compiled)
+                                .run(
+                                        route,
+                                        messages.getFirst(),
+                                        passedOver -> replay(compiled, replay, route, passedOver, messages)));
     }
 
     private CompletableFuture<Boolean> replay(
-            Fanout compiled, Replay replay, List<Fanout.Route> route, List<JournalBatch> messages) {
+            Fanout compiled,
+            Replay replay,
+            List<Fanout.Route> route,
+            Map<Integer, String> passedOver,
+            List<JournalBatch> messages) {
         DeliveryRound round = new DeliveryRound(
                 new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id(), lagging),
                 route,
+                passedOver,
                 messages);
         if (!route.isEmpty() && round.unreadable().isPresent()) {
             Fanout.Message unreadable = round.unreadable().get();

@@ -108,7 +108,8 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                                 row.toMove(),
                                 row.moved(),
                                 row.failure(),
-                                row.selection())));
+                                row.selection(),
+                                row.terms().creator())));
         return new QueueReply.Moves(moves);
     }
 

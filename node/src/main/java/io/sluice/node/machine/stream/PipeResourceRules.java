@@ -115,7 +115,10 @@ final class PipeResourceRules {
                 return limit("Batches of " + Limits.SETTINGS_VERSIONS_MAX
                         + " versions of the settings still wait for delivery.");
             }
-            tx.put(StreamTables.PIPES, key, pipe.withVersion(command.version() + 1));
+            tx.put(
+                    StreamTables.PIPES,
+                    key,
+                    pipe.withVersion(command.version() + 1).takenOverBy(command.creator()));
             return save(tx, pipe, resource.withVersions(versions));
         });
     }

@@ -1,6 +1,7 @@
 package io.sluice.node.model.queue;
 
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Creator;
 import java.util.Optional;
 
 /**
@@ -24,4 +25,5 @@ public record ScheduleEntry(
         long createdMillis,
         int sizeBytes,
         String groupId,
-        Bytes payload) {}
+        Bytes payload,
+        Optional<Creator> creator) {}

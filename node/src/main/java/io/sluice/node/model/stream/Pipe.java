@@ -1,6 +1,7 @@
 package io.sluice.node.model.stream;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param owner the resource that it works for, which has its target
  * @param endedSteps the positions at which nodes were working on it when they ended; the newest few
  * @param link its remote end; the queue that {@code source} names is then the target of a pull
+ * @param creator who has set it up or taken it over; absent in development mode, and before {@link Format#SIXTEENTH}
  */
 public record Pipe(
         @Proto("stream") ResourceId source,
@@ -35,7 +37,8 @@ public record Pipe(
         String lastError,
         Optional<PipeOwner> owner,
         List<Long> endedSteps,
-        Optional<PipeLink> link) {
+        Optional<PipeLink> link,
+        Optional<Creator> creator) {
 
     /** No group of users has such a name. */
     public static final String GROUP_PREFIX = "pipe:";
@@ -74,6 +77,7 @@ public record Pipe(
                 "",
                 Optional.empty(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -93,6 +97,7 @@ public record Pipe(
                 "",
                 Optional.of(new PipeOwner(id.kind(), id.name(), 1)),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -143,6 +148,9 @@ public record Pipe(
 
     /** The format that its settings need. */
     public int formatMin() {
+        if (creator.isPresent()) {
+            return Format.SIXTEENTH;
+        }
         if (link.isPresent()) {
             return Format.LINKS;
         }
@@ -172,7 +180,8 @@ public record Pipe(
                 lastError,
                 owner.map(resource -> new PipeOwner(resource.kind(), resource.id(), version)),
                 endedSteps,
-                link);
+                link,
+                creator);
     }
 
     public ResourceName sourceResource() {
@@ -194,10 +203,11 @@ public record Pipe(
                 error,
                 owner,
                 endedSteps,
-                link);
+                link,
+                creator);
     }
 
-    /** This pipe with the target and the filter of another, and perhaps its secret. */
+    /** This pipe with the target, the filter and the creator of another, and perhaps its secret. */
     public Pipe withSettingsOf(Pipe other, boolean withSecret) {
         return new Pipe(
                 source,
@@ -213,7 +223,28 @@ public record Pipe(
                 lastError,
                 owner,
                 endedSteps,
-                other.link);
+                other.link,
+                other.creator.or(() -> creator));
+    }
+
+    /** This pipe on behalf of somebody else, if anybody is given. */
+    public Pipe takenOverBy(Optional<Creator> other) {
+        return new Pipe(
+                source,
+                account,
+                sourceName,
+                name,
+                queueName,
+                filterPolicy,
+                fromQueue,
+                handler,
+                secret,
+                paused,
+                lastError,
+                owner,
+                endedSteps,
+                link,
+                other.or(() -> creator));
     }
 
     /** Whether the two differ at most in their pause, their last error and their ended steps. */
@@ -263,7 +294,8 @@ public record Pipe(
                 lastError,
                 owner,
                 steps,
-                link);
+                link,
+                creator);
     }
 
     public String group() {

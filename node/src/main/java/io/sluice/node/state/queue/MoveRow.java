@@ -2,6 +2,7 @@ package io.sluice.node.state.queue;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.command.QueueCommand.Destination;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.browse.MoveState;
 import io.sluice.node.model.queue.browse.SelectiveMove;
@@ -26,7 +27,12 @@ public record MoveRow(
      * @param perSecond requested maximum rate; 0 if not given
      * @param toMove number of visible messages at the start, which is the most it moves
      */
-    public record Terms(Optional<Destination> destination, int perSecond, long startedMillis, long toMove) {}
+    public record Terms(
+            Optional<Destination> destination,
+            int perSecond,
+            long startedMillis,
+            long toMove,
+            Optional<Creator> creator) {}
 
     /**
      * Progress of the task.
@@ -79,7 +85,8 @@ public record MoveRow(
 
     /** Copy with another destination. */
     public MoveRow to(Destination other) {
-        Terms changed = new Terms(Optional.of(other), terms.perSecond, terms.startedMillis, terms.toMove);
+        Terms changed =
+                new Terms(Optional.of(other), terms.perSecond, terms.startedMillis, terms.toMove, terms.creator);
         return new MoveRow(state, changed, progress, failure, selection);
     }
 

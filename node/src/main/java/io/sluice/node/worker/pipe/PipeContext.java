@@ -1,5 +1,6 @@
 package io.sluice.node.worker.pipe;
 
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.model.stream.OwnedPipe;
@@ -14,6 +15,7 @@ import java.util.function.LongSupplier;
  * @param owner the delivery stream, channel or queue on a stream that the pipe belongs to
  * @param serial runs all steps of the pipe, one at a time
  * @param clockNanos monotonic
+ * @param permissions empty in development mode
  */
 public record PipeContext(
         GroupServices services,
@@ -24,7 +26,8 @@ public record PipeContext(
         PipeHealth health,
         RunningSteps steps,
         Executor serial,
-        LongSupplier clockNanos) {
+        LongSupplier clockNanos,
+        Optional<WorkPermissions> permissions) {
     public long nowNanos() {
         return clockNanos.getAsLong();
     }

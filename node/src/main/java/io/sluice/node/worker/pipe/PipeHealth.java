@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.stream.group.GroupMeters;
 import io.sluice.node.model.stream.Pipe;
 import java.time.Duration;
@@ -38,6 +39,12 @@ public final class PipeHealth implements AutoCloseable {
     private long failedNanos;
     private long callNanos;
     private boolean paused;
+
+    /** Whether this node has found the pipe refused, and whether the stored error says so. */
+    private boolean refused;
+
+    private boolean storedRefusal;
+
     private OptionalLong haltedSinceNanos = OptionalLong.empty();
     private Optional<String> unreported = Optional.empty();
     private long reportDueNanos;
@@ -81,6 +88,7 @@ public final class PipeHealth implements AutoCloseable {
     /** A paused pipe is not stuck, unless the cluster has paused it: nobody would notice that. */
     public synchronized void follow(Pipe pipe) {
         paused = pipe.paused();
+        storedRefusal = WorkPermissions.isRefusal(pipe.lastError());
         haltedSinceNanos =
                 pipe.isHalted() ? OptionalLong.of(haltedSinceNanos.orElseGet(clockNanos)) : OptionalLong.empty();
     }
@@ -96,6 +104,32 @@ public final class PipeHealth implements AutoCloseable {
     }
 
     public synchronized void failed(String error) {
+        failures.increment();
+        noteStuck(error);
+    }
+
+    /** To be repeated while a policy stops the pipe. It counts as one failure. */
+    public synchronized void refused(String refusal) {
+        if (!refused) {
+            failures.increment();
+        }
+        refused = true;
+        noteStuck(refusal);
+    }
+
+    /** Ends a refusal, also one that another node has stored, even if there is nothing to deliver. */
+    public synchronized void permitted() {
+        if (refused) {
+            recovered();
+        }
+        if (storedRefusal) {
+            unreported = unreported.or(() -> Optional.of(""));
+            mayHaveInherited = true;
+        }
+        refused = false;
+    }
+
+    private void noteStuck(String error) {
         long nowNanos = clockNanos.getAsLong();
         if (isQuiet(nowNanos)) {
             LOG.warn("a pipe cannot deliver, will retry {} reason={}", names(), error);
@@ -104,7 +138,6 @@ public final class PipeHealth implements AutoCloseable {
             stuckSinceNanos = OptionalLong.of(nowNanos);
         }
         failedNanos = nowNanos;
-        failures.increment();
         unreported = Optional.of(error);
     }
 

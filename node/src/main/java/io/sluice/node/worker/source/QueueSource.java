@@ -72,6 +72,7 @@ public final class QueueSource implements Source<Message> {
     private Optional<Received> filling = Optional.empty();
     private int wanted;
     private int batchSize = 1;
+    private boolean active;
     private boolean backlog;
     private boolean resting;
     private boolean closed;
@@ -112,6 +113,11 @@ public final class QueueSource implements Source<Message> {
         while (!resting && polls.size() < Math.min(pollsMax, wanted - ready.size())) {
             poll();
         }
+    }
+
+    @Override
+    public void setActive(boolean now) {
+        active = now;
     }
 
     @Override
@@ -233,7 +239,12 @@ public final class QueueSource implements Source<Message> {
                 others.add(receipt(one));
             }
         }
-        filtered.delete(others);
+        if (active) {
+            filtered.delete(others);
+        } else if (!others.isEmpty()) {
+            // A poll can outlast the permission to delete.
+            var unused = leases.giveBack(others);
+        }
         if (passing.isEmpty()) {
             memory.close();
             return;

@@ -3,7 +3,11 @@ package io.sluice.node.worker.source;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.ShardRecords;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.creator.WorkPermissions;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.DeadLetterSender;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.RecordRanges;
@@ -292,7 +296,20 @@ public final class StreamSource implements Source<ShardRecord> {
         private CompletableFuture<Boolean> sendDeadLetter(SequenceNumber failed, String reason) {
             GroupServices services = context.services();
             return services.listedQueue(context.pipe().account(), settings.deadLetterQueue())
+                    .thenCompose(this::requirePermission)
                     .thenCompose(queue -> new DeadLetterSender(services, context.source(), queue).send(failed, reason));
+        }
+
+        private CompletableFuture<LocatedResource> requirePermission(LocatedResource deadLetters) {
+            return context.permissions()
+                    .map(permissions -> permissions.ofSend(context.pipe().creator(), deadLetters))
+                    .orElse(WorkPermissions.NO_REFUSAL)
+                    .thenApply(refusal -> {
+                        if (refusal.isPresent()) {
+                            throw new ApiFailure(ErrorShape.ACCESS_DENIED, refusal.get());
+                        }
+                        return deadLetters;
+                    });
         }
 
         /** A record that has expired meanwhile is not passed here, so that the next read counts it as missed. */
@@ -302,7 +319,9 @@ public final class StreamSource implements Source<ShardRecord> {
         }
 
         private CompletableFuture<Void> withoutDeadLetter(int delivered, Throwable failure) {
-            context.health().failed("no dead letter: " + Failures.error(failure).text());
+            String error = "no dead letter: " + Failures.error(failure).text();
+            context.health().failed(error);
+            shard.retries().block(error, context.nowNanos());
             return advance(delivered, shard.retries().pauseMillis());
         }
 

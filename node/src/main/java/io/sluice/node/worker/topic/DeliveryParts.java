@@ -1,11 +1,17 @@
 package io.sluice.node.worker.topic;
 
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.worker.outbound.Providers;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
@@ -13,6 +19,7 @@ import java.util.function.LongSupplier;
  *
  * @param certificateUrl what envelopes name instead of our own URL
  * @param queuePolicies empty in development mode, where every delivery is allowed
+ * @param subscriptions by the policies of topics; likewise empty
  * @param seal protects the credentials of platform applications
  */
 public record DeliveryParts(
@@ -22,7 +29,16 @@ public record DeliveryParts(
         Optional<String> certificateUrl,
         EnvelopeSigner signer,
         Optional<PolicyCache> queuePolicies,
+        Optional<WorkPermissions> subscriptions,
         Providers providers,
         SecretSeal seal,
         LongSupplier clockMillis,
-        PayloadCipher cipher) {}
+        PayloadCipher cipher) {
+    /** See {@link WorkPermissions#ofSubscription}. */
+    CompletableFuture<Optional<String>> refusal(
+            Subscriber subscriber, TopicSettings settings, ResourceId topic, TabletId tablet) {
+        return subscriptions
+                .map(permissions -> permissions.ofSubscription(subscriber, settings, topic, tablet))
+                .orElse(WorkPermissions.NO_REFUSAL);
+    }
+}

@@ -9,6 +9,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.call.UnreadableData;
+import io.sluice.node.edge.creator.Permit;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.topic.publish.StoredAnswers;
@@ -63,6 +64,7 @@ final class SubscriptionSender implements Sender {
     private final RetryPolicy retries;
     private final int rate;
     private final BiFunction<OutboundMessage, Runnable, CompletableFuture<Answer>> protocol;
+    private final Permit permit;
     private volatile long pausedUntilMillis;
 
     /** The log time since which every attempt of this sender has failed in a way that is retried. */
@@ -73,6 +75,8 @@ final class SubscriptionSender implements Sender {
         this.tablet = tablet;
         this.subscription = subscription;
         Subscriber subscriber = subscription.subscriber();
+        this.permit = new Permit(
+                () -> topic.parts().refusal(subscriber, topic.settings(), topic.id(), tablet), System::nanoTime);
         JsonNode policy = subscriber.isHttp()
                 ? DeliveryPolicies.effective(topic.settings(), subscription)
                 : JsonObjects.parseValue(subscription.attribute(DeliveryPolicies.ATTRIBUTE));
@@ -114,7 +118,8 @@ final class SubscriptionSender implements Sender {
                         .router()
                         .origin()
                         .map(CatalogReply.Origin::paused)
-                        .orElse(true);
+                        .orElse(true)
+                || !permit.isGranted();
     }
 
     @Override

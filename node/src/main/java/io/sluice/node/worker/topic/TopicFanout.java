@@ -14,6 +14,7 @@ import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.WrittenPolicies;
@@ -125,6 +126,11 @@ final class TopicFanout implements Fanout {
     @Override
     public CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed) {
         return topic.isAllowed(route.subscription().subscriber(), resource, placed);
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> refusal(Route route, TabletId home) {
+        return topic.parts().refusal(route.subscription().subscriber(), topic.settings(), topic.id(), home);
     }
 
     @Override

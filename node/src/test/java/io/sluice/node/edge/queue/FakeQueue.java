@@ -286,7 +286,8 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                                         7,
                                         false,
                                         List.of("orders"),
-                                        SelectivePass.first(BrowseCursor.END, 0)))));
+                                        SelectivePass.first(BrowseCursor.END, 0))),
+                        Optional.empty()));
         return new QueueReply.MoveStarted(number);
     }
 
@@ -390,7 +391,8 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                         move.toMove(),
                         move.moved(),
                         failure,
-                        selection));
+                        selection,
+                        Optional.empty()));
     }
 
     Reply moves() {

@@ -36,7 +36,8 @@ final class FakeSchedules {
                             QueueApi.NOW_MILLIS,
                             schedule.message().sizeBytes(),
                             schedule.message().groupId(),
-                            schedule.message().payload()));
+                            schedule.message().payload(),
+                            Optional.empty()));
             return new QueueReply.Scheduled(schedule.id(), schedule.dueMillis());
         }
         if (command instanceof ScheduleCommand.Cancel cancel) {

@@ -73,12 +73,19 @@ final class MoveOperationsTest {
         assertThat(api.router.executed(QueueCommand.StartMove.class))
                 .extracting(one -> (Object) one.command())
                 .containsExactly(
-                        new QueueCommand.StartMove(api.router.placed("dead").resource(), Optional.empty(), 0),
+                        new QueueCommand.StartMove(
+                                api.router.placed("dead").resource(),
+                                Optional.empty(),
+                                0,
+                                Optional.empty(),
+                                Optional.empty()),
                         new QueueCommand.StartMove(
                                 api.router.placed("dead").resource(),
                                 Optional.of(new QueueCommand.Destination(
                                         api.router.placed("other").resource(), FakeRouter.DATA, "other")),
-                                500));
+                                500,
+                                Optional.empty(),
+                                Optional.empty()));
     }
 
     @Test

@@ -57,7 +57,10 @@ final class DeadLetterArrivalTest {
             () -> road,
             timer,
             Runnable::run,
-            List.of(new QueueDuties(queue -> Optional.empty(), () -> {})));
+            List.of(new QueueDuties(
+                    queue -> Optional.empty(),
+                    () -> {},
+                    CompletableFuture.completedFuture(QueuePermissions.UNCHECKED))));
 
     /** Brings commands to the other tablet when the test lets it. */
     private final class Road implements Router {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,11 @@ final class PollDutyTest {
 
     private final OneTablet tablet = new OneTablet();
     private final Duty duty = OneTablet.duties(
-                    new QueueDuties(queue -> Optional.empty(), () -> {}), tablet.context(TABLET, Runnable::run))
+                    new QueueDuties(
+                            queue -> Optional.empty(),
+                            () -> {},
+                            CompletableFuture.completedFuture(QueuePermissions.UNCHECKED)),
+                    tablet.context(TABLET, Runnable::run))
             .get(0);
 
     @BeforeEach

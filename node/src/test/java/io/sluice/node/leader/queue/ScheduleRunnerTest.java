@@ -14,11 +14,13 @@ import io.sluice.node.leader.Duty;
 import io.sluice.node.leader.OneTablet;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Recurrence;
+import io.sluice.node.model.queue.browse.MoveEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,10 +36,34 @@ import org.junit.jupiter.api.Test;
 final class ScheduleRunnerTest {
     private static final TabletId HOME = new TabletId(1);
     private static final ResourceId ORDERS = new ResourceId(1);
+    private static final Optional<Creator> PARTNER =
+            Optional.of(new Creator("222222222222", "partner", "", "KEY", "10.0.0.1", "ScheduleMessage"));
 
     private final OneTablet tablet = new OneTablet();
     private final Deque<Runnable> work = new ArrayDeque<>();
-    private Duty schedules = ScheduleRunner.duty(tablet.context(HOME, work::add));
+    private final Policies policies = new Policies();
+    private Duty schedules = newDuty();
+
+    private static final class Policies implements QueuePermissions {
+        boolean refusesPartner;
+        boolean unreadable;
+
+        @Override
+        public CompletableFuture<Boolean> maySend(TabletId tablet, ResourceId queue, Optional<Creator> creator) {
+            return unreadable
+                    ? CompletableFuture.failedFuture(new IllegalStateException("no leader"))
+                    : CompletableFuture.completedFuture(!(refusesPartner && creator.equals(PARTNER)));
+        }
+
+        @Override
+        public CompletableFuture<Boolean> mayMove(TabletId tablet, ResourceId source, MoveEntry move) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private Duty newDuty() {
+        return ScheduleRunner.duty(tablet.context(HOME, work::add), CompletableFuture.completedFuture(policies));
+    }
 
     @BeforeEach
     void aQueue() {
@@ -78,6 +105,88 @@ final class ScheduleRunnerTest {
         return tablet.proposed.stream()
                 .filter(ScheduleCommand.Run.class::isInstance)
                 .count();
+    }
+
+    private void scheduleForPartner(String id) {
+        tablet.apply(new ScheduleCommand.Schedule(
+                ORDERS,
+                id,
+                new Outgoing(Bytes.EMPTY, 1, OptionalLong.empty()),
+                tablet.nowMillis(),
+                Optional.empty(),
+                false,
+                PARTNER));
+    }
+
+    @Test
+    void refusedSchedulesWaitWithoutAnEntryAndDelayNoOthers() {
+        int many = 2 * Limits.SCHEDULED_PER_TURN_MAX + 1;
+        policies.refusesPartner = true;
+        for (int i = 0; i < many; i++) {
+            scheduleForPartner("p" + i);
+        }
+        schedule("own", tablet.nowMillis(), Optional.empty());
+        scheduleForPartner("last");
+        for (int i = 0; i < 3; i++) {
+            read();
+            assertThat(visible()).isOne();
+            tablet.pass(2_000);
+        }
+        assertThat(runs()).isOne();
+
+        policies.refusesPartner = false;
+        read();
+        assertThat(visible()).isEqualTo(many + 2);
+    }
+
+    @Test
+    void aLaterScheduleDoesNotOvertakeRefusedOnes() {
+        policies.refusesPartner = true;
+        scheduleForPartner("first");
+        read();
+        policies.refusesPartner = false;
+        scheduleForPartner("second");
+        read();
+        assertThat(visible()).isZero();
+
+        tablet.pass(2_000);
+        read();
+        assertThat(visible()).isEqualTo(2);
+    }
+
+    @Test
+    void aScheduleInThePastIsFoundAmongRefusedOnes() {
+        policies.refusesPartner = true;
+        scheduleForPartner("refused");
+        read();
+        schedule("past", tablet.nowMillis() - 5_000, Optional.empty());
+        tablet.pass(2_000);
+        read();
+
+        assertThat(visible()).isOne();
+    }
+
+    @Test
+    void aScheduleThatBecomesDueAfterTheJudgementIsNotRun() {
+        scheduleForPartner("unseen");
+        var none = new ScheduleCommand.Permitted(0, 0, List.of());
+
+        assertThat(tablet.apply(new ScheduleCommand.Run(ORDERS, tablet.nowMillis(), List.of(), Optional.of(none))))
+                .isEqualTo(new QueueReply.Ran(0));
+        read();
+        assertThat(visible()).isOne();
+    }
+
+    @Test
+    void aPolicyThatCannotBeReadMakesSchedulesWait() {
+        policies.unreadable = true;
+        scheduleForPartner("waits");
+        read();
+        assertThat(runs()).isZero();
+
+        policies.unreadable = false;
+        read();
+        assertThat(visible()).isOne();
     }
 
     @Test
@@ -168,7 +277,7 @@ final class ScheduleRunnerTest {
     @Test
     void aNewLeaderFindsWhatIsDue() {
         schedule("later", tablet.nowMillis() + 1_000, Optional.empty());
-        schedules = ScheduleRunner.duty(tablet.context(HOME, work::add));
+        schedules = newDuty();
         TabletReply.Unfinished unfinished = (TabletReply.Unfinished) tablet.ask(new TabletQuery.Unfinished());
         unfinished
                 .scheduled()

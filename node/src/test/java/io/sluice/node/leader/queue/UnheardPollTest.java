@@ -55,7 +55,10 @@ final class UnheardPollTest {
             this::router,
             timer,
             Runnable::run,
-            List.of(new QueueDuties(queue -> Optional.empty(), () -> {})));
+            List.of(new QueueDuties(
+                    queue -> Optional.empty(),
+                    () -> {},
+                    CompletableFuture.completedFuture(QueuePermissions.UNCHECKED))));
     private final Router router = new TabletRouter(
             members,
             tablet,

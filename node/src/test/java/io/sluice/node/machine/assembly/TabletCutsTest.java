@@ -215,7 +215,21 @@ final class TabletCutsTest {
     void aLinkIsPaused() {
         var link = Optional.of(new PipeLink("aws", "q", true, 0));
         var pipe = new Pipe(
-                QUEUE, "0", "q", "l", "", "", true, Optional.empty(), "", false, "", Optional.empty(), List.of(), link);
+                QUEUE,
+                "0",
+                "q",
+                "l",
+                "",
+                "",
+                true,
+                Optional.empty(),
+                "",
+                false,
+                "",
+                Optional.empty(),
+                List.of(),
+                link,
+                Optional.empty());
         catalog.apply(new ConsumerCommand.CreatePipe(pipe, List.of()));
 
         refound();
@@ -269,6 +283,7 @@ final class TabletCutsTest {
                 "",
                 Optional.empty(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -104,7 +104,14 @@ final class MoveBoundsTest {
             at(0, send(DEAD, 1));
         }
         channel(Limits.OUTBOX_CHANNEL_MAX);
-        at(1, new QueueCommand.StartMove(DEAD, Optional.of(new QueueCommand.Destination(ORDERS, FAR, "orders")), 0));
+        at(
+                1,
+                new QueueCommand.StartMove(
+                        DEAD,
+                        Optional.of(new QueueCommand.Destination(ORDERS, FAR, "orders")),
+                        0,
+                        Optional.empty(),
+                        Optional.empty()));
 
         at(1_000, new QueueCommand.ContinueMove(DEAD));
         assertThat(visible(DEAD)).isEqualTo(2);
@@ -124,7 +131,8 @@ final class MoveBoundsTest {
                         Optional.of(new QueueCommand.Destination(AWAY, FAR, "away")),
                         0,
                         Optional.of(
-                                new BrowseFilter(List.of(), "", 0, Long.MAX_VALUE, "", Optional.of(Selection.DEAD)))));
+                                new BrowseFilter(List.of(), "", 0, Long.MAX_VALUE, "", Optional.of(Selection.DEAD))),
+                        Optional.empty()));
 
         at(1_000, picked(BrowseCursor.START, 1, 2, 3));
         assertThat(visible(DEAD)).isEqualTo(2);

@@ -181,7 +181,8 @@ final class QueueLimitsTest {
             apply(new ScheduleCommand.Run(
                     QUEUE,
                     nowMillis,
-                    List.of(new ScheduleCommand.Following(1, nowMillis, OptionalLong.of(nowMillis + 60_000)))));
+                    List.of(new ScheduleCommand.Following(1, nowMillis, OptionalLong.of(nowMillis + 60_000))),
+                    Optional.empty()));
         }
 
         assertThat(size(QUEUE).bytes())
@@ -194,7 +195,8 @@ final class QueueLimitsTest {
         Reply ran = apply(new ScheduleCommand.Run(
                 QUEUE,
                 nowMillis,
-                List.of(new ScheduleCommand.Following(1, thirdRunMillis, OptionalLong.of(thirdRunMillis + 60_000)))));
+                List.of(new ScheduleCommand.Following(1, thirdRunMillis, OptionalLong.of(thirdRunMillis + 60_000))),
+                Optional.empty()));
         assertThat(ran)
                 .as("earlier formats have skipped it")
                 .isEqualTo(new QueueReply.Ran(format == Format.WAITING_RUNS ? 1 : 0));

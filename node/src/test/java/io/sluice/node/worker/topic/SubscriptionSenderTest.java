@@ -125,6 +125,7 @@ final class SubscriptionSenderTest {
                 Optional.empty(),
                 SIGNER,
                 Optional.empty(),
+                Optional.empty(),
                 providers,
                 SecretSeal.none(),
                 () -> 0,

@@ -70,7 +70,8 @@ record SendCommands(QueueRouting routing, ApiCall call, LocatedResource queue, C
                 message.outgoing(),
                 message.dueMillis().orElseThrow(),
                 Optional.empty(),
-                queue.isFifo());
+                queue.isFifo(),
+                routing.creator(call, queue));
         return routing.execute(call, queue, id.part(index + 1L), command);
     }
 }

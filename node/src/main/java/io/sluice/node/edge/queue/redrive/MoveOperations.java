@@ -7,6 +7,7 @@ import io.sluice.api.v1.ListMessageMoveTasksResponse;
 import io.sluice.api.v1.ListMessageMoveTasksResultEntry;
 import io.sluice.api.v1.StartMessageMoveTaskRequest;
 import io.sluice.api.v1.StartMessageMoveTaskResponse;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.QueueCommand;
@@ -22,6 +23,8 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.creator.Creators;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueArn;
 import io.sluice.node.edge.queue.routing.QueueErrors;
@@ -52,8 +55,10 @@ public final class MoveOperations {
     private final QueueRouting routing;
     private final QueueAddresses addresses;
     private final CallIds ids;
+    private final WorkPermissions permissions;
 
-    public MoveOperations(QueueRouting routing, QueueAddresses addresses, CallIds ids) {
+    public MoveOperations(QueueRouting routing, QueueAddresses addresses, CallIds ids, WorkPermissions permissions) {
+        this.permissions = permissions;
         this.routing = routing;
         this.addresses = addresses;
         this.ids = ids;
@@ -131,7 +136,12 @@ public final class MoveOperations {
             LocatedResource source,
             Optional<Destination> destination) {
         call.concerns(source.tablet());
-        var command = new QueueCommand.StartMove(source.id(), destination, request.getMaxNumberOfMessagesPerSecond());
+        var command = new QueueCommand.StartMove(
+                source.id(),
+                destination,
+                request.getMaxNumberOfMessagesPerSecond(),
+                Optional.empty(),
+                routing.creator(call, source));
         return ids.of(call, request.getRequestId(), ApiOperation.START_MESSAGE_MOVE_TASK, source.name())
                 .compose(id -> routing.startMove(call, source, id, command))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, source.name()))
@@ -149,24 +159,32 @@ public final class MoveOperations {
         return QueueArn.parameter(SOURCE, request.getSourceArn())
                 .compose(arn -> find(call, SOURCE, arn))
                 .thenCompose(source -> routing.query(call, source.tablet(), new QueueQuery.ListMoves(source.id()))
-                        .thenApply(reply -> {
-                            QueueReply.Moves moves = QueueRouting.expect(QueueReply.Moves.class, reply, source.name());
-                            ListMessageMoveTasksResponse.Builder page = ListMessageMoveTasksResponse.newBuilder();
-                            moves.moves().stream()
-                                    .limit(resultsMax)
-                                    .forEach(move -> page.addResults(entry(source, move)));
-                            return page.build();
-                        }));
+                        .thenApply(reply -> QueueRouting.expect(QueueReply.Moves.class, reply, source.name()))
+                        .thenCompose(moves -> Futures.map(
+                                moves.moves().stream().limit(resultsMax).toList(),
+                                move -> failure(call, source, move)
+                                        .thenApply(failure -> entry(source, move, failure)))))
+                .thenApply(entries -> ListMessageMoveTasksResponse.newBuilder()
+                        .addAllResults(entries)
+                        .build());
     }
 
-    private ListMessageMoveTasksResultEntry entry(LocatedResource source, MoveEntry move) {
+    /** A refusal is not stored: the leader and this listing ask the same policies. */
+    private CompletableFuture<String> failure(ApiCall call, LocatedResource source, MoveEntry move) {
+        return move.state() == MoveState.RUNNING && !call.caller().identity().trusted()
+                ? WorkPermissions.shown(permissions.ofMove(move, source))
+                : CompletableFuture.completedFuture(move.failure());
+    }
+
+    private ListMessageMoveTasksResultEntry entry(LocatedResource source, MoveEntry move, String failure) {
         String sourceArn = addresses.arn(source.name());
         ListMessageMoveTasksResultEntry.Builder entry = ListMessageMoveTasksResultEntry.newBuilder()
                 .setStatus(move.state().name())
                 .setSourceArn(sourceArn)
                 .setApproximateNumberOfMessagesMoved(move.moved())
                 .setApproximateNumberOfMessagesToMove(move.toMove())
-                .setFailureReason(move.failure())
+                .setFailureReason(failure)
+                .setCreator(Creators.arn(move.creator()))
                 .setStartedTimestamp(move.startedMillis());
         move.selection()
                 .ifPresent(selection -> entry.setRedriveHandle(TaskHandles.of(source.id(), move.number(), sourceArn))

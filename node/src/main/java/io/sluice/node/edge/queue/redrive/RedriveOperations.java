@@ -158,7 +158,11 @@ public final class RedriveOperations {
             Optional<Destination> destination) {
         call.concerns(source.tablet());
         var command = new QueueCommand.StartMove(
-                source.id(), destination, request.getMaxNumberOfMessagesPerSecond(), Optional.of(filter));
+                source.id(),
+                destination,
+                request.getMaxNumberOfMessagesPerSecond(),
+                Optional.of(filter),
+                routing.creator(call, source));
         return ids.of(call, request.getRequestId(), ApiOperation.REDRIVE_DEAD_LETTERS, source.name())
                 .compose(id -> routing.startMove(call, source, id, command))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, source.name()))
@@ -248,7 +252,8 @@ public final class RedriveOperations {
 
     private CompletableFuture<String> takeBack(
             ApiCall call, String requestId, LocatedResource from, BrowseFilter filter, Destination back) {
-        var command = new QueueCommand.StartMove(from.id(), Optional.of(back), 0, Optional.of(filter));
+        var command = new QueueCommand.StartMove(
+                from.id(), Optional.of(back), 0, Optional.of(filter), routing.creator(call, from));
         // Each queue needs an id of its own, and only a request id without a counter is combined with the queue's name.
         String text = requestId.isEmpty()
                 ? ""

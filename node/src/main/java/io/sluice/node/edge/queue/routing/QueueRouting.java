@@ -13,15 +13,18 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.edge.resource.ResourceRouting;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -55,6 +58,11 @@ public final class QueueRouting extends ResourceRouting {
             call.concerns(locatedQueue.tablet());
             return locatedQueue;
         });
+    }
+
+    /** On whose behalf the work runs that a call stores in a queue. */
+    public Optional<Creator> creator(ApiCall call, LocatedResource queue) {
+        return Creators.of(call, format(queue.tablet()));
     }
 
     /** Starts a move task if the account may have another active one. The reply is a {@link QueueReply.MoveStarted}. */

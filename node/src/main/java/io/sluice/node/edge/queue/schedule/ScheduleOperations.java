@@ -12,6 +12,7 @@ import io.sluice.api.v1.Schedule;
 import io.sluice.api.v1.ScheduleMessageRequest;
 import io.sluice.api.v1.ScheduleMessageResponse;
 import io.sluice.api.v1.ScheduledAttribute;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
@@ -24,6 +25,8 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.creator.Creators;
+import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.message.MessageValidator;
 import io.sluice.node.edge.queue.message.ValidatedMessage;
@@ -35,12 +38,17 @@ import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.ScheduleEntry;
 import io.sluice.record.v1.AttributeRecord;
 import io.sluice.record.v1.PayloadRecord;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -55,6 +63,7 @@ public final class ScheduleOperations {
     private final MessageValidator validator;
     private final Digests digests;
     private final ScheduleTimes times;
+    private final WorkPermissions permissions;
 
     public ScheduleOperations(
             QueueRouting routing,
@@ -62,7 +71,9 @@ public final class ScheduleOperations {
             MessageValidator validator,
             Digests digests,
             ScheduleTimes times,
-            PayloadCipher cipher) {
+            PayloadCipher cipher,
+            WorkPermissions permissions) {
+        this.permissions = permissions;
         this.cipher = cipher;
         this.routing = routing;
         this.ids = ids;
@@ -143,7 +154,9 @@ public final class ScheduleOperations {
                 plan.id(),
                 message,
                 plan.when().dueMillis(),
-                plan.when().recurrence());
+                plan.when().recurrence(),
+                false,
+                routing.creator(call, queue));
         return routing.execute(call, queue, plan.call().only(), command).thenApply(reply -> {
             QueueReply.Scheduled scheduled = QueueRouting.expect(QueueReply.Scheduled.class, reply, queue.name());
             return ScheduleMessageResponse.newBuilder()
@@ -181,7 +194,8 @@ public final class ScheduleOperations {
                                                 queue.id(),
                                                 request.getScheduleId(),
                                                 when.dueMillis(),
-                                                when.recurrence()))))
+                                                when.recurrence(),
+                                                routing.creator(call, queue)))))
                         .thenApply(reply -> RescheduleMessageResponse.newBuilder()
                                 .setNextTimestamp(QueueRouting.expect(QueueReply.Scheduled.class, reply, queue.name())
                                         .dueMillis())
@@ -200,15 +214,16 @@ public final class ScheduleOperations {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> id(request.getScheduleId())
                         .compose(id -> routing.query(call, queue.tablet(), new QueueQuery.GetSchedule(queue.id(), id)))
-                        .thenApply(reply -> shown(QueueRouting.expect(QueueReply.Schedules.class, reply, queue.name())
-                                .entries()
-                                .get(0))));
+                        .thenApply(reply -> QueueRouting.expect(QueueReply.Schedules.class, reply, queue.name())
+                                .entries())
+                        .thenCompose(found -> describe(call, queue, found)
+                                .thenApply(described -> shown(found.getFirst(), described.getFirst()))));
     }
 
-    private GetScheduleResponse shown(ScheduleEntry entry) {
+    private GetScheduleResponse shown(ScheduleEntry entry, Schedule described) {
         PayloadRecord payload = Payloads.open(entry.payload(), cipher);
         GetScheduleResponse.Builder shown = GetScheduleResponse.newBuilder()
-                .setSchedule(schedule(entry, payload.getGroupId()))
+                .setSchedule(described.toBuilder().setMessageGroupId(payload.getGroupId()))
                 .setMessageBody(payload.getBody().toStringUtf8());
         for (AttributeRecord attribute : payload.getAttributesList()) {
             ScheduledAttribute.Builder value = ScheduledAttribute.newBuilder().setDataType(attribute.getDataType());
@@ -232,8 +247,9 @@ public final class ScheduleOperations {
                 .thenCompose(queue -> QueuePages.after(request.getNextToken())
                         .then(cursor -> after(cursor, queue, schedulesMax))
                         .compose(query -> routing.query(call, queue.tablet(), query))
-                        .thenApply(
-                                reply -> page(QueueRouting.expect(QueueReply.Schedules.class, reply, queue.name()))));
+                        .thenApply(reply -> QueueRouting.expect(QueueReply.Schedules.class, reply, queue.name()))
+                        .thenCompose(found ->
+                                describe(call, queue, found.entries()).thenApply(described -> page(found, described))));
     }
 
     private static Validated<Query> after(String cursor, LocatedResource queue, int schedulesMax) {
@@ -247,9 +263,9 @@ public final class ScheduleOperations {
                 : QueuePages.foreign();
     }
 
-    private static ListSchedulesResponse page(QueueReply.Schedules schedules) {
+    private static ListSchedulesResponse page(QueueReply.Schedules schedules, List<Schedule> described) {
         ListSchedulesResponse.Builder page = ListSchedulesResponse.newBuilder().setTotal(schedules.total());
-        schedules.entries().forEach(entry -> page.addSchedules(schedule(entry, entry.groupId())));
+        page.addAllSchedules(described);
         if (schedules.more()) {
             ScheduleEntry last = schedules.entries().get(schedules.entries().size() - 1);
             page.setNextToken(PageTokens.of(last.dueMillis() + "." + last.number()));
@@ -257,15 +273,36 @@ public final class ScheduleOperations {
         return page.build();
     }
 
-    private static Schedule schedule(ScheduleEntry entry, String groupId) {
+    /** A refusal is not stored: the leader and this listing ask the same policy. */
+    private CompletableFuture<List<Schedule>> describe(
+            ApiCall call, LocatedResource queue, List<ScheduleEntry> entries) {
+        Map<Optional<Creator>, CompletableFuture<String>> refusals = new HashMap<>();
+        return Futures.map(entries, entry -> {
+            String account =
+                    entry.creator().map(Creator::account).orElse(queue.name().account());
+            boolean told = call.account().equals(account)
+                    || call.account().equals(queue.name().account());
+            if (!told || call.caller().identity().trusted()) {
+                return CompletableFuture.completedFuture(schedule(entry).build());
+            }
+            return refusals.computeIfAbsent(
+                            entry.creator(), creator -> WorkPermissions.shown(permissions.ofSend(creator, queue)))
+                    .thenApply(refusal -> schedule(entry)
+                            .setCreator(Creators.arn(entry.creator()))
+                            .setLastError(refusal)
+                            .build());
+        });
+    }
+
+    private static Schedule.Builder schedule(ScheduleEntry entry) {
         Schedule.Builder schedule = Schedule.newBuilder()
                 .setScheduleId(entry.id())
                 .setNextTimestamp(entry.dueMillis())
                 .setRuns(entry.runs())
                 .setCreatedTimestamp(entry.createdMillis())
                 .setMessageBytes(entry.sizeBytes())
-                .setMessageGroupId(groupId);
+                .setMessageGroupId(entry.groupId());
         entry.recurrence().ifPresent(rule -> schedule.setRecurrence(ScheduleTimes.told(rule)));
-        return schedule.build();
+        return schedule;
     }
 }

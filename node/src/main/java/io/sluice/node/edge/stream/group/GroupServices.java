@@ -123,7 +123,7 @@ public record GroupServices(
                 .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
     }
 
-    /** A queue of a pipe, whose permission was checked when the pipe was created. */
+    /** A queue of a pipe. Checks no permission. */
     public CompletableFuture<LocatedResource> listedQueue(String account, String name) {
         return queues.findListed(step(), new ResourceName(ResourceKind.QUEUE, account, name))
                 .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));

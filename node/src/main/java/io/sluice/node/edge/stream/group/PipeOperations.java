@@ -17,6 +17,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.filter.InvalidFilterException;
 import io.sluice.node.edge.keys.StoredSecrets;
@@ -62,7 +63,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                                 source,
                                 request.getRequestId(),
                                 ApiOperation.CREATE_PIPE,
-                                new ConsumerCommand.CreatePipe(stored(source, request.getPipe()), positions))))
+                                new ConsumerCommand.CreatePipe(stored(call, source, request.getPipe()), positions))))
                 .thenApply(done -> CreatePipeResponse.getDefaultInstance());
     }
 
@@ -88,8 +89,8 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                     .filter(pipe ->
                             pipe.source().equals(source.id()) && pipe.name().equals(given.getPipeName()))
                     .findFirst();
-            Pipe wanted =
-                    stored(source, before.map(pipe -> unmasked(given, pipe)).orElse(given));
+            Pipe wanted = stored(
+                    call, source, before.map(pipe -> unmasked(given, pipe)).orElse(given));
             boolean keepsSecret = given.getSigningSecret().isEmpty()
                     || before.map(Pipe::secret).equals(Optional.of(wanted.secret()));
             return new ConsumerCommand.UpdatePipe(wanted, !keepsSecret);
@@ -258,7 +259,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
         return StreamErrors.expect(Reply.class, reply, source);
     }
 
-    private Pipe stored(LocatedResource source, StreamPipe given) {
+    private Pipe stored(ApiCall call, LocatedResource source, StreamPipe given) {
         StoredSecrets secrets = new StoredSecrets(shared.seal(), source.name().account());
         int format = services.routing().format(TabletId.CATALOG);
 
@@ -279,7 +280,8 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 "",
                 Optional.empty(),
                 List.of(),
-                PipeLinks.stored(given, source.name()));
+                PipeLinks.stored(given, source.name()),
+                Creators.of(call, format));
     }
 
     /** The given key, or a random one. The sizes are those of Standard Webhooks. */
@@ -319,7 +321,8 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 .setQueueName(pipe.queueName())
                 .setFilterPolicy(pipe.filterPolicy())
                 .setPaused(pipe.paused())
-                .setLastError(pipe.lastError());
+                .setLastError(pipe.lastError())
+                .setCreator(Creators.arn(pipe.creator()));
         pipe.handler()
                 .ifPresent(handler -> shown.setSigningSecret(secrets.map(opened -> "whsec_" + opened.signingKey())
                                 .orElse(""))

@@ -16,12 +16,16 @@ import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
@@ -97,7 +101,7 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
         return name;
     }
 
-    /** The stream that a new resource will read. Its creator must be allowed to; that is not checked again. */
+    /** The stream that a new resource will read. Its creator must be allowed to. */
     public CompletableFuture<LocatedResource> source(ApiCall call, String streamArn) {
         ResourceName name = routing.name(call, "", streamArn);
         StreamErrors.require(name.account().equals(call.account()), "The stream must belong to the caller's account.");
@@ -222,13 +226,37 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
     /** Replaces the settings, if they still have this version. */
     public CompletableFuture<Reply> update(
             ApiCall call, OwnedPipe found, String requestId, long version, Message description) {
+        return update(call, found, requestId, version, description, Optional.empty());
+    }
+
+    /** Like {@link #update}. The resource then runs on behalf of the caller, if that may read its source. */
+    public CompletableFuture<Reply> updateAndTakeOver(
+            ApiCall call, OwnedPipe found, String requestId, long version, Message description) {
+        Optional<Creator> caller = Creators.of(call, routing.catalogFormat());
+        CompletableFuture<?> readable = caller.isEmpty() || found.pipe().ownsSource()
+                ? CompletableFuture.allOf()
+                : routing.locate(call.as(READ), found.pipe().sourceResource());
+        return readable.thenApply(allowed -> caller)
+                .exceptionallyCompose(thrown -> Failures.error(thrown).shape() == ErrorShape.ACCESS_DENIED
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(thrown))
+                .thenCompose(creator -> update(call, found, requestId, version, description, creator));
+    }
+
+    private CompletableFuture<Reply> update(
+            ApiCall call,
+            OwnedPipe found,
+            String requestId,
+            long version,
+            Message description,
+            Optional<Creator> creator) {
         CallId id = routing.id(call, requestId, ApiOperation.UPDATE_PIPE_RESOURCE, found.id());
         return execute(
                 call,
                 found.id(),
                 id.only(),
                 new ConsumerCommand.UpdateResource(
-                        found.pipe().source(), found.pipe().group(), version, encode(description)));
+                        found.pipe().source(), found.pipe().group(), version, encode(description), creator));
     }
 
     /** Deletes a resource with its pipe, after {@code before} has finished or deleted what else belongs to it. */

@@ -57,7 +57,12 @@ public final class Moves {
             kept.remove(kept.firstKey());
         }
         MoveRow row = MoveRow.begin(
-                new MoveRow.Terms(command.destination(), command.perSecond(), context.nowMillis(), ledger.visible()),
+                new MoveRow.Terms(
+                        command.destination(),
+                        command.perSecond(),
+                        context.nowMillis(),
+                        ledger.visible(),
+                        command.creator()),
                 command.picks().map(filter -> SelectiveMove.begin(filter, end(ledger), context.nowMillis())));
         tx.insert(QueueTables.MOVES, key(command.queue(), number), row);
         tx.put(QueueTables.RUNNING_MOVES, new Keys.OfResource(command.queue()), new RunningMoveRow(number));

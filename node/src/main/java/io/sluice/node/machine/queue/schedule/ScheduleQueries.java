@@ -70,15 +70,17 @@ public final class ScheduleQueries {
         return new QueueReply.Schedules(entries, more[0], state.count());
     }
 
-    /** The recurring ones among the first due schedules, of which it reads as many as one entry runs. */
+    /** The due schedules from a position on, as many as one entry runs. */
     public Reply due(QueueQuery.DueSchedules query, ReadContext context) {
         ScheduleStateRow state = ScheduleStore.state(context.view(), query.queue());
         List<String> ids = new ArrayList<>();
-        if (state.dueFloorMillis() <= context.nowMillis()) {
+        Keys.Due from =
+                ScheduleStore.scanStart(query.queue(), state.dueFloorMillis(), query.fromMillis(), query.fromNumber());
+        if (from.dueMillis() <= context.nowMillis()) {
             context.view()
                     .scan(
                             ScheduleTables.DUE,
-                            new Keys.Due(query.queue(), state.dueFloorMillis(), 0),
+                            from,
                             new Keys.Due(query.queue(), context.nowMillis() + 1, 0),
                             (key, row) -> {
                                 ids.add(row.id());
@@ -87,12 +89,9 @@ public final class ScheduleQueries {
         }
         List<ScheduleEntry> entries = new ArrayList<>();
         for (String id : ids) {
-            ScheduleRow row = row(query.queue(), id, context);
-            if (row.recurrence().isPresent()) {
-                entries.add(entry(id, row, Bytes.EMPTY));
-            }
+            entries.add(entry(id, row(query.queue(), id, context), Bytes.EMPTY));
         }
-        return new QueueReply.Schedules(entries, false, state.count());
+        return new QueueReply.Schedules(entries, ids.size() == Limits.SCHEDULED_PER_TURN_MAX, state.count());
     }
 
     /** When the next schedule of each queue on this tablet is due. */
@@ -134,6 +133,7 @@ public final class ScheduleQueries {
                 row.createdMillis(),
                 row.sizeBytes(),
                 row.groupId(),
-                payload);
+                payload,
+                row.creator());
     }
 }

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The rules of schedules. The entry that processes a due time sends the message and also advances or ends the schedule,
@@ -97,7 +99,8 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
                 context.nowMillis(),
                 message.sizeBytes(),
                 message.groupId(),
-                message.priority());
+                message.priority(),
+                command.creator());
         String idWhenDue = command.deduplicateNow() ? "" : message.deduplicationId();
         book.add(
                 command.id(),
@@ -171,7 +174,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         ScheduleRow moved = command.recurrence()
                 .map(rule -> row.get().by(rule, command.dueMillis()))
                 .orElseGet(() -> row.get().next(command.dueMillis(), row.get().runs()));
-        book.move(command.id(), row.get(), moved);
+        book.move(command.id(), row.get(), moved.takenOverBy(command.creator()));
         book.close(context);
         return new QueueReply.Scheduled(command.id(), command.dueMillis());
     }
@@ -191,7 +194,8 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         boolean full = SizeLimits.isFullOfMessages(ledger.get(), context);
         ScheduledSends sends = new ScheduledSends(ledger.get(), context);
         Run run = new Run(book, sends, full, context, Math.min(command.asOfMillis(), context.nowMillis()));
-        due.forEach(id -> run.take(id, following));
+        Optional<SortedSet<Long>> permitted = command.permitted().map(given -> new TreeSet<>(given.schedules()));
+        due.forEach(id -> run.take(id, following, permitted));
         sends.close();
         book.close(context);
         if (run.waitsForRoom && run.taken == 0) {
@@ -202,29 +206,31 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
 
     /**
      * Ids of the due schedules in the order of their due times, a bounded number; raises the lower bound of due times
-     * past them.
+     * past them, unless the command begins above it.
      */
     private static List<String> pass(ScheduleCommand.Run command, ScheduleStore book, ApplyContext context) {
         List<String> due = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
         int limit = context.cleanup().limit(Limits.SCHEDULED_PER_TURN_MAX);
-        if (book.dueFloorMillis() > context.nowMillis()) {
+        Keys.Due lowest = new Keys.Due(command.queue(), book.dueFloorMillis(), 0);
+        Keys.Due from = command.permitted()
+                .map(given -> ScheduleStore.scanStart(
+                        command.queue(), book.dueFloorMillis(), given.fromMillis(), given.fromNumber()))
+                .orElse(lowest);
+        if (from.dueMillis() > context.nowMillis()) {
             return due;
         }
-        context.tx()
-                .scan(
-                        ScheduleTables.DUE,
-                        new Keys.Due(command.queue(), book.dueFloorMillis(), 0),
-                        new Keys.Due(command.queue(), Long.MAX_VALUE, 0),
-                        (key, row) -> {
-                            if (key.dueMillis() > context.nowMillis() || due.size() == limit) {
-                                floor[0] = key.dueMillis();
-                                return false;
-                            }
-                            due.add(row.id());
-                            return true;
-                        });
-        book.passed(floor[0]);
+        context.tx().scan(ScheduleTables.DUE, from, new Keys.Due(command.queue(), Long.MAX_VALUE, 0), (key, row) -> {
+            if (key.dueMillis() > context.nowMillis() || due.size() == limit) {
+                floor[0] = key.dueMillis();
+                return false;
+            }
+            due.add(row.id());
+            return true;
+        });
+        if (from.equals(lowest)) {
+            book.passed(floor[0]);
+        }
         return due;
     }
 
@@ -254,13 +260,17 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         }
 
         /** Processes one due time, or leaves it for a later entry. */
-        void take(String id, SortedMap<Long, Following> following) {
+        void take(String id, SortedMap<Long, Following> following, Optional<SortedSet<Long>> permitted) {
             ScheduleRow row =
                     book.get(id).orElseThrow(() -> new IllegalStateException("a schedule is due and gone: " + id));
             Optional<Following> next =
                     Optional.ofNullable(following.get(row.number())).filter(one -> isPlausible(one, row));
             boolean recurs = row.recurrence().isPresent();
-            if (bytes >= Limits.SCHEDULED_BYTES_PER_TURN_MAX || cleanup.isExhausted() || (recurs && next.isEmpty())) {
+            boolean refused = permitted.isPresent() && !permitted.get().contains(row.number());
+            if (refused
+                    || bytes >= Limits.SCHEDULED_BYTES_PER_TURN_MAX
+                    || cleanup.isExhausted()
+                    || (recurs && next.isEmpty())) {
                 book.left(row.dueMillis());
                 return;
             }

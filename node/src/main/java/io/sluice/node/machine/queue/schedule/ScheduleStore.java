@@ -43,6 +43,13 @@ public final class ScheduleStore {
         return view.get(ScheduleTables.STATES, new Keys.OfResource(queue)).orElse(ScheduleStateRow.EMPTY);
     }
 
+    /** Where a scan of due times begins: at a position, but not below their lower bound. */
+    static Keys.Due scanStart(ResourceId queue, long floorMillis, long fromMillis, long fromNumber) {
+        return fromMillis < floorMillis
+                ? new Keys.Due(queue, floorMillis, 0)
+                : new Keys.Due(queue, fromMillis, fromNumber);
+    }
+
     /** Removes all schedules of a deleted queue. */
     public static void drop(ResourceId queue, ApplyContext context) {
         Keys.OfResource key = new Keys.OfResource(queue);

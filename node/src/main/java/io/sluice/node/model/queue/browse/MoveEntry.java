@@ -1,6 +1,7 @@
 package io.sluice.node.model.queue.browse;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Creator;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,8 @@ public record MoveEntry(
         long toMove,
         long moved,
         String failure,
-        @Proto("picking") Optional<SelectiveMove> selection) {
+        @Proto("picking") Optional<SelectiveMove> selection,
+        Optional<Creator> creator) {
     /** A task that moves all messages. */
     public MoveEntry(
             long number,
@@ -33,6 +35,16 @@ public record MoveEntry(
             long toMove,
             long moved,
             String failure) {
-        this(number, state, destination, perSecond, startedMillis, toMove, moved, failure, Optional.empty());
+        this(
+                number,
+                state,
+                destination,
+                perSecond,
+                startedMillis,
+                toMove,
+                moved,
+                failure,
+                Optional.empty(),
+                Optional.empty());
     }
 }
