@@ -1,0 +1,102 @@
+package io.sluice.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.MethodDescriptor;
+import io.sluice.api.v1.GetQueueAttributesRequest;
+import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.SubscribeToShardRequest;
+import io.sluice.api.v1.SubscribeToShardResponse;
+import io.sluice.client.AccessCredentials;
+import io.sluice.client.ClientConfig;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.Transports;
+import io.sluice.client.transport.CallFailure;
+import io.sluice.client.transport.CallSpec;
+import io.sluice.client.transport.StreamListener;
+import io.sluice.client.transport.Transport;
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.Endpoint;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Somebody with a new key that allows all queues, topics, streams and handlers of an account. */
+final class KeyHolder implements AutoCloseable {
+    final String arn;
+    final SluiceClient client;
+
+    private final Cluster cluster;
+    private final AccessCredentials key;
+    private final Transport transport;
+
+    KeyHolder(Cluster cluster, String account, String name) {
+        this.cluster = cluster;
+        this.arn = "arn:aws:iam::" + account + ":user/" + name;
+        try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
+            this.key = root.keys()
+                    .create(account, name, List.of("*", "sluice:CreateHandler"), List.of("*"))
+                    .credentials();
+        }
+        ClientConfig config = ClientConfig.of(
+                        cluster.endpoints().stream().map(Endpoint::address).toList())
+                .with(key);
+        this.client = SluiceClient.open(config);
+        this.transport = Transports.open(config, config.addresses());
+    }
+
+    void deleteKey() {
+        try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
+            root.keys().delete(key.keyId());
+        }
+    }
+
+    <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+        return transport
+                .call(method, request, CallSpec.prompt("", Cluster.HEALTHY_WITHIN))
+                .join();
+    }
+
+    int visible(String queue) {
+        String name = "ApproximateNumberOfMessages";
+        return Integer.parseInt(call(
+                        QueueServiceGrpc.getGetQueueAttributesMethod(),
+                        GetQueueAttributesRequest.newBuilder()
+                                .setQueueUrl(queue)
+                                .addAttributeNames(name)
+                                .build())
+                .getAttributesOrThrow(name));
+    }
+
+    /** Returns after the first event of a consumer's first shard. The result completes when the events end. */
+    CompletableFuture<Void> subscribe(String consumer) {
+        CompletableFuture<Void> began = new CompletableFuture<>();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        var events = transport.stream(
+                StreamServiceGrpc.getSubscribeToShardMethod(), "", new StreamListener<SubscribeToShardResponse>() {
+                    @Override
+                    public void heard(SubscribeToShardResponse event) {
+                        began.complete(null);
+                    }
+
+                    @Override
+                    public void ended(CallFailure reason) {
+                        began.completeExceptionally(new AssertionError(reason.toString()));
+                        ended.complete(null);
+                    }
+                });
+        var request =
+                SubscribeToShardRequest.newBuilder().setConsumerArn(consumer).setShardId("shardId-000000000000");
+        request.getStartingPositionBuilder().setType("LATEST");
+        events.send(request.build());
+        events.halfClose();
+        assertThat(began).succeedsWithin(Cluster.HEALTHY_WITHIN);
+        return ended;
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+        client.close();
+    }
+}
