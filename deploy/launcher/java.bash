@@ -43,6 +43,12 @@ aot_cache=$archives/node-java$release.aot
 node_options=
 jvm=(-Xlog:cds=off -Xlog:cds+dynamic=off --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
+# Closes all that the program creates to other users: its files hold messages and secrets. A umask that is closed to
+# all but the group stays, so that files can be shared on purpose.
+close_new_files() {
+    [[ $(umask) == *7 ]] || umask 077
+}
+
 # Adds the lines of node.options to `jvm`, except those that match a pattern.
 add_node_options() {
     # shellcheck disable=SC2207 # no option contains a blank

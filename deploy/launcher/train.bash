@@ -29,6 +29,7 @@ echo "writing $aot_cache" >&2
 pid=$(<"$scratch/n1/pid")
 kill "$pid"
 while [[ $(ps -o stat= -p "$pid") == [^Z]* ]]; do sleep 1; done
+chmod 644 "$scratch/cache" # nodes may run as another user
 mv "$scratch/cache" "$aot_cache.new"
 mv "$aot_cache.new" "$aot_cache"
 exit

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Objects as files for other programs: the umask decides who may read them, and unfinished ones are in a folder apart.
+ * Objects as files for other programs: the umask, which the launcher closes to other users, decides who may read them.
+ * Unfinished ones are in a folder apart.
  *
  * @param creates whether a missing directory is created. A configured one is not, because its mount may be lost.
  */
