@@ -29,6 +29,11 @@ final class RangeCheck {
     }
 
     static void text(String key, String value, String pattern, String rule) {
-        holds(value.matches(pattern), key, "'" + value + "' must be " + rule);
+        holds(value.matches(pattern), key, "'" + withoutSecrets(value) + "' must be " + rule);
+    }
+
+    /** A URL may be refused just because it has a password or a token. */
+    private static String withoutSecrets(String value) {
+        return value.replaceFirst("://.*@", "://****@").replaceFirst("(://.*?\\?).+", "$1****");
     }
 }

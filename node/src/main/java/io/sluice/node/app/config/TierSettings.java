@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record TierSettings(String location, String s3Endpoint, Duration deleteDelay, List<String> adoptedClusters)
         implements Section {
-    static final String LOCATION = "s3://[^/]+.*|/.*";
+    static final String LOCATION = "s3://[^/:@]+(/.*)?|/.*";
     static final String ENDPOINT = "|https?://[\\w.:\\[\\]-]+[\\w./-]*";
 
     public TierSettings {

@@ -44,10 +44,16 @@ final class YamlTexts {
                 throw new ConfigException("", "line " + line + " has a no-break space: type a space");
             }
             int line = notYaml.getLocation() == null ? 0 : notYaml.getLocation().getLineNr();
-            throw new ConfigException("", "line " + line + " is not YAML: " + notYaml.getOriginalMessage());
+            throw new ConfigException(
+                    "", "line " + line + " is not YAML: " + withoutExcerpts(notYaml.getOriginalMessage()));
         } catch (IOException impossible) {
             throw new IllegalStateException("a text cannot fail to be read", impossible);
         }
+    }
+
+    /** The parser quotes lines of the file, which may have a URL with a password. */
+    private static String withoutExcerpts(String message) {
+        return message.replaceAll("(?m)^ {4}.*\\n?", "");
     }
 
     private static JsonNode node(YAMLParser parser, JsonToken token) throws IOException {

@@ -9,7 +9,7 @@ import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceName;
 
-/** Stores the access keys and URLs of HTTP endpoints as the keys of users are: sealed, if the nodes have a sealing file. */
+/** Stores the access keys and URLs of HTTP endpoints: sealed, if the nodes have a sealing file. */
 public record EndpointKeys(SecretSeal seal, ResourceName deliveryStream) {
     /** A stored key is kept only for its own URL, so that nobody can have it sent elsewhere. */
     HttpDestination sealed(HttpDestination given, HttpDestinationEndpoint stored, int format) {

@@ -1,5 +1,6 @@
 package io.sluice.node.worker.outbound;
 
+import io.sluice.node.edge.keys.UrlSecrets;
 import io.sluice.node.edge.resource.Urls;
 import java.net.URI;
 import java.time.Duration;
@@ -32,7 +33,7 @@ public record ProviderConfig(
 
         @Override
         public String toString() {
-            return url.toString();
+            return UrlSecrets.masked(url.toString());
         }
     }
 

@@ -86,8 +86,16 @@ public final class KeyCommands implements Runnable {
             });
         }
 
-        private static void print(NewAccessKey made, Output out) {
+        private void print(NewAccessKey made, Output out) {
             Map<String, Object> object = object(made.key());
+            if (!chosen.isEmpty()) {
+                // Its creator has the secret, and this output may go into the log of a job.
+                out.print(
+                        () -> object,
+                        () -> "key     " + made.key().keyId() + "\naccount "
+                                + made.key().account());
+                return;
+            }
             object.put("secret", made.credentials().secret());
             out.print(
                     () -> object,

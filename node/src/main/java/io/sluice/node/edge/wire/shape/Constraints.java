@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * reports up to ten violations in the framework's words and in model order, joined by semicolons.
  */
 public final class Constraints {
+    /** As on AWS, a complaint about these members does not repeat their value. */
+    private static final String SENSITIVE = ".*\\.(accessKey|url)|webIdentityToken|oneTimePassword";
+
     private static final int COMPLAINTS_MAX = 10;
     /** Longer values are shortened, so that an error is not larger than its cause. */
     private static final int VALUE_CHARS_MAX = 1024;
@@ -128,8 +131,8 @@ public final class Constraints {
 
     private void complain(@Nullable Value value, String path, String rule) {
         if (complaints.size() < COMPLAINTS_MAX) {
-            String shown = value == null ? "null" : "'" + shown(value) + "'";
-            complaints.add("Value " + shown + " at '" + path + "' failed to satisfy constraint: " + rule);
+            String shown = value == null ? "null " : path.matches(SENSITIVE) ? "" : "'" + shown(value) + "' ";
+            complaints.add("Value " + shown + "at '" + path + "' failed to satisfy constraint: " + rule);
         }
     }
 
