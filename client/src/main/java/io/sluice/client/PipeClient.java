@@ -155,6 +155,14 @@ public final class PipeClient {
                 .findFirst();
     }
 
+    /** The URLs of a handler with their secrets, which {@link #list} masks. */
+    public List<String> urls(Source source, String name) {
+        return listed(source, true).stream()
+                .filter(pipe -> pipe.getPipeName().equals(name))
+                .flatMap(pipe -> pipe.getHandler().getUrlsList().stream())
+                .toList();
+    }
+
     public void delete(Source source, String name) {
         var request = DeletePipeRequest.newBuilder()
                 .setStreamName(source.stream())

@@ -6,9 +6,11 @@ import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.AddTagsToStreamRequest;
 import io.sluice.api.v1.CreateStreamRequest;
 import io.sluice.api.v1.DecreaseStreamRetentionPeriodRequest;
+import io.sluice.api.v1.DeleteResourcePolicyRequest;
 import io.sluice.api.v1.DeleteStreamRequest;
 import io.sluice.api.v1.DescribeStreamSummaryRequest;
 import io.sluice.api.v1.DiagnoseStreamRequest;
+import io.sluice.api.v1.GetResourcePolicyRequest;
 import io.sluice.api.v1.IncreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.ListShardsRequest;
 import io.sluice.api.v1.ListShardsResponse;
@@ -20,6 +22,7 @@ import io.sluice.api.v1.PackedRecord;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsRequestEntry;
 import io.sluice.api.v1.PutRecordsResultEntry;
+import io.sluice.api.v1.PutResourcePolicyRequest;
 import io.sluice.api.v1.RemoveTagsFromStreamRequest;
 import io.sluice.api.v1.SplitShardRequest;
 import io.sluice.api.v1.SpreadStreamRequest;
@@ -260,6 +263,30 @@ public final class StreamClient {
                                 .filter(key -> !key.isEmpty())
                                 .map(BigInteger::new)))
                 .toList();
+    }
+
+    /** Its resource policy in JSON; empty if it has none. */
+    public String policy(String stream) {
+        var request = GetResourcePolicyRequest.newBuilder()
+                .setResourceArn(describe(stream).arn());
+        String policy = call(StreamServiceGrpc.getGetResourcePolicyMethod(), request.build())
+                .getPolicy();
+        return policy.equals("{}") ? "" : policy;
+    }
+
+    public void setPolicy(String stream, String policy) {
+        var request = PutResourcePolicyRequest.newBuilder()
+                .setResourceArn(describe(stream).arn())
+                .setPolicy(policy)
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getPutResourcePolicyMethod(), request.build());
+    }
+
+    public void deletePolicy(String stream) {
+        var request = DeleteResourcePolicyRequest.newBuilder()
+                .setResourceArn(describe(stream).arn())
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getDeleteResourcePolicyMethod(), request.build());
     }
 
     public void tag(String stream, Map<String, String> tags) {

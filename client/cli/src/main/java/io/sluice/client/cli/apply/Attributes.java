@@ -95,7 +95,8 @@ final class Attributes {
         };
     }
 
-    private static String policy(Plan plan, YamlValue attribute) {
+    /** A policy of the file as it reads in this cluster. */
+    static String policy(Plan plan, YamlValue attribute) {
         String policy = plan.home().inOwnRegion(plan.localized(attribute.textOrJson(YamlValue.Scalars.POLICY)));
         for (JsonNode statement : Grants.statements(policy)) {
             List<JsonNode> resources = Grants.listed(statement.path("Resource"));

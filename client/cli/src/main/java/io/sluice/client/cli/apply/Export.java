@@ -152,8 +152,8 @@ record Export(SluiceClient client, Omissions omissions) {
         if (all.containsKey("ReplayPolicy")) {
             omissions.add(owner, "its ReplayPolicy");
         }
-        String endpoint = info.endpoint().contains(":****@")
-                ? info.endpoint().replace(":****@", ":" + omissions.variableFor(Plan.nameOf(info.topicArn())) + "@")
+        String endpoint = info.protocol().startsWith("http")
+                ? omissions.withVariables(info.endpoint(), Plan.nameOf(info.topicArn()))
                 : info.endpoint();
         String name = Plan.nameOf(info.endpoint());
         boolean own = exported.containsKey(info.protocol())
@@ -177,9 +177,19 @@ record Export(SluiceClient client, Omissions omissions) {
         Map<String, Object> stream = new LinkedHashMap<>(Map.of("shards", info.shards()));
         stream.putAll(StreamSettings.TABLE.differences(
                 new StreamSettings(client.streams(), info), StreamSettings.defaults(client.streams(), name)));
+        stream.put(StreamPlanner.POLICY, JsonText.meaning(policyOfStream(name)));
         stream.put("tags", new TreeMap<>(client.streams().tags(name)));
         stream.put("pipes", pipes("stream", name, client.pipes().list(PipeClient.Source.ofStream(name)), queues));
         return stream;
+    }
+
+    private String policyOfStream(String name) {
+        try {
+            return client.streams().policy(name);
+        } catch (SluiceException.Rejected e) {
+            omissions.add("stream " + name, "whatever GetResourcePolicy would show (" + e.code() + ")");
+            return "";
+        }
     }
 
     private Map<String, Object> pipes(String kind, String source, List<PipeClient.Info> listed, Set<String> queues) {
@@ -197,7 +207,12 @@ record Export(SluiceClient client, Omissions omissions) {
             }
             Map<String, Object> fields =
                     Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()));
-            pipe.handler().map(HandlerSettings::of).ifPresent(fields::putAll);
+            pipe.handler()
+                    .map(handler -> handler.withUrls(handler.urls().stream()
+                            .map(url -> omissions.withVariables(url, source + "_" + pipe.name() + "_url"))
+                            .toList()))
+                    .map(HandlerSettings::of)
+                    .ifPresent(fields::putAll);
             pipe.handler().ifPresent(any -> fields.put("secret", omissions.variableFor(source + "_" + pipe.name())));
             pipe.link().map(LinkSettings::of).ifPresent(fields::putAll);
             pipes.put(pipe.name(), withoutEmpty(fields));

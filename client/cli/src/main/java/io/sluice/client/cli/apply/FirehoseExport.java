@@ -41,6 +41,9 @@ record FirehoseExport(FirehoseClient firehose, Omissions omissions) {
         fields.values().removeAll(List.of("", Map.of()));
         fields.putAll(settings.withoutDefaults(name));
         if (http) {
+            fields.put(
+                    "url",
+                    omissions.withVariables(endpoint.getEndpointConfiguration().getUrl(), name + "_url"));
             // The cluster does not even show whether there is one.
             fields.put(FirehosePlanner.ACCESS_KEY, omissions.variableFor(name));
         }

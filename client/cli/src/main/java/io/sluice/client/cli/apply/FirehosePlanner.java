@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Plans the sections {@code schemas} and {@code firehose}. A setting that the file leaves out gets its default. */
 record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Secrets secrets) {
     static final String ACCESS_KEY = "accessKey";
+    private static final String URL = "url";
 
     void addAll(YamlValue section) {
         Map<String, String> stored = schemas.isGiven() ? firehose.schemas() : Map.of();
@@ -39,10 +40,14 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Se
         DestinationSettings wanted = read(given);
         Optional<String> accessKey = accessKey(given);
         accessKey.ifPresent(key -> given.member(ACCESS_KEY).blame(() -> wanted.set(ACCESS_KEY, key)));
+        Optional<String> url = given.member(URL).ifGiven(value -> secrets.inUrl(value, value.text()));
+        // The cluster refuses a mask in a new URL, and so in a dry run.
+        url.ifPresent(text -> wanted.set(URL, text.replace(Secrets.MASK, "secret")));
         var request = wanted.creation(name, stream.isEmpty() ? "" : streamArn(given.member("stream")));
         plan.tags(given, "firehose")
                 .forEach((key, value) -> request.addTagsBuilder().setKey(key).setValue(value));
         given.blame(() -> firehose.create(request.clone().setDryRun(true).build()));
+        url.ifPresent(text -> wanted.set(URL, text));
         if (plan.deliveryStreams().exists(name)) {
             DeliveryStreamDescription found = firehose.describe(name);
             given.require(
@@ -52,6 +57,7 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Se
                     given, "set the access key of " + name, () -> change(name, wanted, Map.of(ACCESS_KEY, key))));
             return;
         }
+        given.member(URL).require(!url.orElse("").contains(Secrets.MASK), Secrets.URL_NEEDS_SECRETS);
         YamlValue from = given.member("from");
         StartPosition start = from.blame(
                 () -> ReadCommand.position(from.ifGiven(YamlValue::text).orElse("oldest"), ""));
@@ -78,6 +84,18 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Se
         if (!given.member(DestinationSettings.TIME_FORMATS).isGiven()) {
             // They may have been set by the API, and without them times would be read otherwise.
             changes.remove(DestinationSettings.TIME_FORMATS);
+        }
+        if (changes.containsKey(URL)) {
+            String url = String.valueOf(changes.get(URL));
+            given.member(URL).require(!url.contains(Secrets.MASK), Secrets.URL_NEEDS_SECRETS);
+            String listed = found.getDestinations(0)
+                    .getHttpEndpointDestinationDescription()
+                    .getEndpointConfiguration()
+                    .getUrl();
+            if (Secrets.fits(listed, url)) {
+                changes.remove(URL);
+                plan.addUnshown(given, "set the URL of " + name, () -> change(name, wanted, Map.of(URL, url)));
+            }
         }
         if (!changes.isEmpty()) {
             plan.add(

@@ -4,7 +4,6 @@ import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.DescribeStreamSummaryRequest;
 import io.sluice.api.v1.GetDataProtectionPolicyRequest;
 import io.sluice.api.v1.GetDeliveryRequest;
-import io.sluice.api.v1.GetResourcePolicyRequest;
 import io.sluice.api.v1.GetSMSAttributesRequest;
 import io.sluice.api.v1.ItemServiceGrpc;
 import io.sluice.api.v1.ListMessageGroupsRequest;
@@ -26,9 +25,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Names the settings that resources have, and that a resource file cannot hold. */
 final class Omissions {
+    private static final Pattern MASK = Pattern.compile(Secrets.MASK, Pattern.LITERAL);
+
     private final Transport transport;
     private final Duration timeout;
     private final Consumer<String> warnings;
@@ -63,6 +66,11 @@ final class Omissions {
             free = name + "_" + number;
         }
         return "${" + free + "}";
+    }
+
+    /** A listed URL with a new variable for each of its secrets. */
+    String withVariables(String url, String owner) {
+        return MASK.matcher(url).replaceAll(mask -> Matcher.quoteReplacement(variableFor(owner)));
     }
 
     void ofQueue(String name) {
@@ -125,13 +133,6 @@ final class Omissions {
                         .anyMatch(metrics -> metrics.getShardLevelMetricsCount() > 0),
                 owner,
                 "its enhanced metrics");
-        read(
-                owner,
-                StreamServiceGrpc.getGetResourcePolicyMethod(),
-                GetResourcePolicyRequest.newBuilder()
-                        .setResourceArn(stream.getStreamArn())
-                        .build(),
-                found -> addIf(found.getPolicy().contains("Statement"), owner, "its resource policy"));
     }
 
     void ofAccount() {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Plans the pipes of queues and streams. They come last, so that no handler is called before all else is set up. */
@@ -101,6 +102,11 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
             pipes.check(source, pipe);
             return pipe;
         });
+        List<String> listedUrls = old.map(one -> urls(one.definition())).orElse(List.of());
+        given.member("url")
+                .require(
+                        urls(pipe).stream().allMatch(url -> !url.contains(Secrets.MASK) || listedUrls.contains(url)),
+                        Secrets.URL_NEEDS_SECRETS);
         YamlValue from = given.member("from");
         StartPosition start = from.blame(() -> ReadCommand.position(
                 from.ifGiven(YamlValue::text)
@@ -123,7 +129,7 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
                         && pulls(before).equals(pulls(pipe)),
                 "a pipe keeps its kind: to a queue, to a handler, a pull or a push; delete it first");
         if (!before.queue().equals(pipe.queue())
-                || !before.handler().equals(pipe.handler())
+                || hasOtherHandler(source, before, pipe)
                 || !JsonText.meaning(before.filterPolicy()).equals(JsonText.meaning(pipe.filterPolicy()))
                 || !before.link().equals(pipe.link())
                 || hasOtherSecret(source, pipe)) {
@@ -148,6 +154,29 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
     /** Empty if it is no link. */
     private static Optional<Boolean> pulls(PipeClient.Definition pipe) {
         return pipe.link().map(link -> !link.getRemoteSource().isEmpty());
+    }
+
+    private static List<String> urls(PipeClient.Definition pipe) {
+        return pipe.handler().map(HttpHandler::urls).orElse(List.of());
+    }
+
+    /** Each URL may be given whole, or as it is listed. */
+    private boolean hasOtherHandler(
+            PipeClient.Source source, PipeClient.Definition before, PipeClient.Definition pipe) {
+        List<String> listed = urls(before);
+        List<String> wanted = urls(pipe);
+        if (wanted.size() != listed.size()
+                || !before.handler().equals(pipe.handler().map(one -> one.withUrls(listed)))) {
+            return true;
+        }
+        if (wanted.equals(listed)) {
+            return false;
+        }
+        List<String> whole = pipes.urls(source, pipe.name());
+        return whole.size() != listed.size()
+                || IntStream.range(0, wanted.size())
+                        .anyMatch(i -> !wanted.get(i).equals(listed.get(i))
+                                && !wanted.get(i).equals(whole.get(i)));
     }
 
     private boolean hasOtherSecret(PipeClient.Source source, PipeClient.Definition pipe) {
@@ -183,7 +212,10 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
 
     private HttpHandler handler(YamlValue given) {
         var unused = given.member("deadLetterQueue").ifGiven(this::queue);
-        return given.applyTo(HttpHandler.at(), HandlerSettings.TABLE);
+        HttpHandler handler = given.applyTo(HttpHandler.at(), HandlerSettings.TABLE);
+        return handler.withUrls(handler.urls().stream()
+                .map(url -> secrets.inUrl(given.member("url"), url))
+                .toList());
     }
 
     private String queue(YamlValue name) {

@@ -13,7 +13,9 @@ import io.sluice.client.cli.template.Translation;
 import io.sluice.client.file.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,11 +25,14 @@ import java.util.Set;
 public final class ResourceFile {
     private final YamlValue document;
     private final TemplateOptions templateOptions;
+    private final NoEcho noEcho;
 
     /** Empty unless it is a template. */
     private final Optional<TemplateOrigin> origin;
 
-    private ResourceFile(YamlValue document, TemplateOptions templateOptions, Optional<TemplateOrigin> origin) {
+    private ResourceFile(
+            YamlValue document, TemplateOptions templateOptions, NoEcho noEcho, Optional<TemplateOrigin> origin) {
+        this.noEcho = noEcho;
         this.document = document;
         this.templateOptions = templateOptions;
         this.origin = origin;
@@ -37,12 +42,13 @@ public final class ResourceFile {
         String text = SavedText.read(file);
         YamlValue root = YamlValue.parse(file, text);
         if (Template.isOne(root.node())) {
+            NoEcho noEcho = NoEcho.read(root, templateOptions);
             TemplateOrigin origin = TemplateOrigin.of(file, text + templateOptions.parametersAsText());
-            return new ResourceFile(root, templateOptions, Optional.of(origin));
+            return new ResourceFile(root, templateOptions, noEcho, Optional.of(origin));
         }
         root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", "accounts", Home.KEY);
         root.require(!templateOptions.isAnyGiven(), "is no template of CloudFormation, so it takes no options of one");
-        return new ResourceFile(root, templateOptions, Optional.empty());
+        return new ResourceFile(root, templateOptions, NoEcho.NONE, Optional.empty());
     }
 
     /** Checks the whole file, and only then makes and prints each change. */
@@ -51,23 +57,44 @@ public final class ResourceFile {
             make(plan(document, Optional.empty(), Map.of(), client, options), options.output(), dryRun);
             return;
         }
+        try {
+            applyTemplate(client, options, dryRun);
+        } catch (CommandFailure e) {
+            throw new CommandFailure(e.exitCode(), noEcho.hiddenIn(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void applyTemplate(SluiceClient client, GlobalOptions options, boolean dryRun) {
         Home home = Home.of(client);
-        Ownership ownership = new Ownership(client, origin.get(), templateOptions.namesStack());
+        Ownership ownership = new Ownership(client, origin.orElseThrow(), templateOptions.namesStack());
         Translation byPath = translate(templateOptions.stackOf(document.file()), home);
         Translation translation = ownership
                 .earlierStack(byPath)
                 .map(stack -> translate(stack, home))
                 .orElse(byPath);
-        translation.notes().forEach(note -> options.err().println("note: " + note));
-        translation.omissions().forEach(omission -> options.err().println("not supported: " + omission));
-        if (!translation.omissions().isEmpty() && !templateOptions.allowsOmissions()) {
+        translation.notes().forEach(note -> options.err().println("note: " + noEcho.hiddenIn(note)));
+        List<String> omissions = new ArrayList<>(translation.omissions());
+        if (!translation.droppedProtections().isEmpty() && !isInDevelopmentMode(client)) {
+            omissions.addAll(translation.droppedProtections());
+        }
+        omissions.forEach(omission -> options.err().println("not supported: " + noEcho.hiddenIn(omission)));
+        if (!omissions.isEmpty() && !templateOptions.allowsOmissions()) {
             throw new CommandFailure(
                     ExitCode.ERROR, "nothing is applied; remove what is not supported, or give --partial for the rest");
         }
         YamlValue file = new YamlValue(document.file(), 1, document.name(), translation.resources());
         Plan plan = plan(file, Optional.of(translation), ownership.claim(translation, file), client, options);
         make(plan, options.output(), dryRun);
-        new TemplateReport(translation, home, client.queues(), dryRun).print(options.output());
+        new TemplateReport(translation, home, client.queues(), noEcho, dryRun).print(options.output());
+    }
+
+    /** In development mode everybody may ask. */
+    private static boolean isInDevelopmentMode(SluiceClient client) {
+        try {
+            return client.admin().cluster().awsAccess().equals("DEVELOPMENT");
+        } catch (SluiceException.Rejected denied) {
+            return false;
+        }
     }
 
     private Translation translate(String stack, Home home) {
@@ -80,7 +107,7 @@ public final class ResourceFile {
                 home.region());
     }
 
-    private static Plan plan(
+    private Plan plan(
             YamlValue root,
             Optional<Translation> template,
             Map<Translation.Resource, String> marks,
@@ -97,19 +124,20 @@ public final class ResourceFile {
         new TopicPlanner(plan, client.topics(), secrets).addAll(root.member("topics"));
         new KeyPlanner(plan, client.keys(), secrets).addAll(root.member("keys"));
         new PipePlanner(plan, client.pipes(), secrets).addAll(root);
-        warnings.forEach(warning -> options.err().println("warning: " + warning));
+        warnings.forEach(warning -> options.err().println("warning: " + noEcho.hiddenIn(warning)));
         return plan;
     }
 
-    private static void make(Plan plan, Output out, boolean dryRun) {
+    private void make(Plan plan, Output out, boolean dryRun) {
         for (Plan.Change change : plan.changes()) {
             if (!dryRun) {
                 make(change);
             }
             if (change.shown()) {
+                String description = noEcho.hiddenIn(change.description());
                 out.print(
-                        () -> Fields.of("change", change.description(), "made", !dryRun),
-                        () -> (dryRun ? "would " : "") + change.description());
+                        () -> Fields.of("change", description, "made", !dryRun),
+                        () -> (dryRun ? "would " : "") + description);
             }
         }
         if (plan.changes().stream().noneMatch(Plan.Change::shown) && !out.json()) {

@@ -11,6 +11,12 @@ record Secrets(Map<String, String> environment) {
     /** Begins the variables that an export has in place of secrets. They may be unset where the cluster has those. */
     static final String EXPORTED = "EXPORTED_";
 
+    /** What the cluster lists in place of each secret of a URL. */
+    static final String MASK = "****";
+
+    static final String URL_NEEDS_SECRETS =
+            "needs its password or token, in its URL or in the variable that stands there";
+
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
     private static final Pattern EXPORTED_VARIABLE = Pattern.compile("\\$\\{(" + EXPORTED + "\\w+)}");
 
@@ -29,12 +35,20 @@ record Secrets(Map<String, String> environment) {
         return true;
     }
 
-    /** A password that is not given reads as in the cluster's listings. */
-    String inUrl(YamlValue url) {
-        return EXPORTED_VARIABLE.matcher(url.text()).replaceAll(variable -> {
-            String text = environment.getOrDefault(variable.group(1), "");
-            return Matcher.quoteReplacement(text.isEmpty() ? "****" : text);
-        });
+    /** Replaces the variables of a URL. One of an export that is not set reads as in the cluster's listings. */
+    String inUrl(YamlValue place, String url) {
+        return expanded(
+                place,
+                EXPORTED_VARIABLE
+                        .matcher(url)
+                        .replaceAll(variable ->
+                                environment.getOrDefault(variable.group(1), "").isEmpty() ? MASK : "$0"));
+    }
+
+    /** Whether a URL is the one that is listed, as far as its masks let one tell. */
+    static boolean fits(String listed, String url) {
+        String pattern = Pattern.quote(listed).replace(MASK + "@", "\\E.*\\Q@").replace(MASK, "\\E[^&]*\\Q");
+        return url.matches(pattern);
     }
 
     static boolean isGiven(YamlValue owner) {
@@ -54,7 +68,11 @@ record Secrets(Map<String, String> environment) {
     }
 
     String expanded(YamlValue value) {
-        return VARIABLE.matcher(value.text()).replaceAll(variable -> {
+        return expanded(value, value.text());
+    }
+
+    private String expanded(YamlValue value, String written) {
+        return VARIABLE.matcher(written).replaceAll(variable -> {
             value.require(variable.group(1).matches("\\w+"), "a variable is written ${NAME}, without a default");
             String text = environment.getOrDefault(variable.group(1), "");
             value.require(!text.isEmpty(), "the variable " + variable.group(1) + " is not set");

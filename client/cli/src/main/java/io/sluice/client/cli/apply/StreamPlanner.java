@@ -1,5 +1,6 @@
 package io.sluice.client.cli.apply;
 
+import io.sluice.client.SluiceException;
 import io.sluice.client.StreamClient;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.cli.setting.Setting;
@@ -11,11 +12,14 @@ import java.util.stream.Stream;
 
 /** Plans the section {@code streams}. */
 record StreamPlanner(Plan plan, StreamClient streams) {
+    static final String POLICY = "policy";
+
     private static final int SHARDS_MAX = 1_000;
 
     void add(YamlValue stream) {
-        stream.allowOnly(Stream.concat(Stream.of("shards", "tags", "pipes"), StreamSettings.TABLE.keys().stream())
-                .toArray(String[]::new));
+        stream.allowOnly(
+                Stream.concat(Stream.of("shards", "tags", POLICY, "pipes"), StreamSettings.TABLE.keys().stream())
+                        .toArray(String[]::new));
         String name = stream.name();
         Map<String, String> tags = plan.tags(stream, "stream");
         Optional<StreamInfo> existing =
@@ -46,6 +50,37 @@ record StreamPlanner(Plan plan, StreamClient streams) {
                     stream,
                     "change stream " + name + ": from " + before + " to " + shards + " shards",
                     () -> streams.reshard(name, shards));
+        }
+        addPolicy(stream, existing.isPresent());
+    }
+
+    /** Comes last, because a policy may deny the other changes. An empty one removes it. */
+    private void addPolicy(YamlValue stream, boolean exists) {
+        String name = stream.name();
+        YamlValue given = stream.member(POLICY);
+        if (!given.isGiven()) {
+            if (exists && showsPolicy(name)) {
+                plan.warn(stream, "keeps its policy, which the file does not name");
+            }
+            return;
+        }
+        String wanted = Attributes.policy(plan, given);
+        given.require(wanted.isEmpty() || !Grants.statements(wanted).isEmpty(), "must be a policy with a Statement");
+        String current = exists ? given.blame(() -> streams.policy(name)) : "";
+        if (!JsonText.meaning(wanted).equals(JsonText.meaning(current))) {
+            plan.add(
+                    given,
+                    "change stream " + name + ": " + POLICY,
+                    wanted.isEmpty() ? () -> streams.deletePolicy(name) : () -> streams.setPolicy(name, wanted));
+        }
+    }
+
+    /** A file without a policy needs no permission to read one. */
+    private boolean showsPolicy(String name) {
+        try {
+            return !streams.policy(name).isEmpty();
+        } catch (SluiceException.Rejected denied) {
+            return false;
         }
     }
 

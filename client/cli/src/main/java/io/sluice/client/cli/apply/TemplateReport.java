@@ -10,14 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Prints the generated names and the outputs of a template that has been applied. */
-record TemplateReport(Translation translation, Home home, QueueClient queues, boolean dryRun) {
+record TemplateReport(Translation translation, Home home, QueueClient queues, NoEcho noEcho, boolean dryRun) {
     void print(Output out) {
         translation
                 .generatedNames()
                 .forEach((id, name) ->
                         out.print(() -> Fields.of("resource", id, "name", name), () -> "name " + id + " = " + name));
         translation.outputs().forEach((key, text) -> {
-            String value = dryRun ? text : withOwnUrls(text);
+            String value = noEcho.hiddenIn(dryRun ? text : withOwnUrls(text));
             out.print(() -> Fields.of("output", key, "value", value), () -> "output " + key + " = " + value);
         });
     }

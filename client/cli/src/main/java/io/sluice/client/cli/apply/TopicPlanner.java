@@ -1,11 +1,13 @@
 package io.sluice.client.cli.apply;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.sluice.client.TopicClient;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -13,13 +15,18 @@ import java.util.TreeMap;
 record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
     private static final String FILTER = "FilterPolicy";
     private static final String SCOPE = "FilterPolicyScope";
+    private static final String WITH_QUERY = "EndpointWithQuery";
 
     /** As on AWS, a template resets these by leaving them out. Otherwise a filter that is gone would drop messages. */
     private static final Map<String, String> DEFAULTS =
             Map.of(FILTER, "", SCOPE, "MessageAttributes", "RawMessageDelivery", "false");
 
     /** What identifies a subscription within its topic. */
-    private record Target(String protocol, String endpoint) {}
+    private record Target(String protocol, String endpoint) {
+        boolean isMasked() {
+            return protocol.startsWith("http") && endpoint.contains(Secrets.MASK);
+        }
+    }
 
     void addAll(YamlValue section) {
         Plan.Names names = new Plan.Names("topic", section, plan.client());
@@ -39,7 +46,7 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
                 Plan.implied(name, "FifoTopic"),
                 policy -> plan.grants("topic", name).joinedWith(policy, current.getOrDefault(Attributes.POLICY, "")),
                 given -> plan.client().definitions().checkTopic(name, given, tags));
-        Map<Target, String> arns = new HashMap<>();
+        ListMultimap<Target, String> arns = ArrayListMultimap.create();
         if (exists) {
             plan.warnOfUnnamed(topic, Export.ofTopic(plan.client(), name), attributes);
             attributes
@@ -51,14 +58,18 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
         } else {
             plan.add(topic, "create topic " + name, () -> topics.createTopic(name, attributes.wanted(), tags));
         }
-        Set<Target> declared = new HashSet<>();
+        Set<Object> declared = new HashSet<>();
         for (YamlValue subscription : topic.member("subscriptions").elements()) {
-            subscription.require(
-                    declared.add(addSubscription(name, subscription, arns)), "this endpoint appears twice");
+            addSubscription(name, subscription, arns, declared);
         }
     }
 
-    private Target addSubscription(String topic, YamlValue subscription, Map<Target, String> arns) {
+    /**
+     * @param arns by their targets as listed; URLs that differ only in their secrets are listed alike
+     * @param declared the ARNs that earlier subscriptions of the file have, and the targets of new ones
+     */
+    private void addSubscription(
+            String topic, YamlValue subscription, ListMultimap<Target, String> arns, Set<Object> declared) {
         Target target = target(subscription);
         YamlValue replay = subscription.member("attributes").member("ReplayPolicy");
         replay.require(!replay.isGiven(), "a replay is no setting; start it with sluice topic replay");
@@ -70,16 +81,23 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
                 given -> plan.client().definitions().checkSubscription(topic, target.protocol, target.endpoint, given));
         Target listed = new Target(target.protocol, attributes.identifier());
         String shown = (listed.endpoint.startsWith("arn:") ? target.endpoint : listed.endpoint) + " to " + topic;
-        String arn = arns.get(listed);
-        if (arn == null) {
-            subscription.require(
-                    !target.endpoint.contains(":****@"),
-                    "needs its password, in its URL or in the variable that stands there");
+        List<String> fitting = fitting(target, listed, arns.get(listed));
+        Optional<String> existing =
+                fitting.stream().filter(arn -> !declared.contains(arn)).findFirst();
+        boolean hasQuery = listed.endpoint.contains("?");
+        subscription.require(
+                existing.isPresent()
+                        ? declared.add(existing.get())
+                        : fitting.isEmpty() && declared.add(hasQuery ? target : listed),
+                "this endpoint appears twice");
+        if (existing.isEmpty()) {
+            subscription.require(!target.isMasked(), Secrets.URL_NEEDS_SECRETS);
             plan.add(
                     subscription,
                     "subscribe " + shown,
                     () -> topics.subscribe(topic, target.protocol, target.endpoint, attributes.wanted()));
         } else {
+            String arn = existing.get();
             Map<String, String> current = topics.subscriptionAttributes(arn);
             Map<String, String> kept = Export.ofSubscription(current);
             Map<String, String> changes = changes(attributes, current);
@@ -93,16 +111,32 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
                 });
             }
             plan.warnOfUnnamed(subscription, kept, attributes);
+            subscription.require(
+                    changes.isEmpty() || fitting.size() == 1 || !hasQuery,
+                    "is listed like another subscription, so a change needs the"
+                            + " secrets of its URL, and sns:ReadSecrets");
+            if (current.getOrDefault(WITH_QUERY, listed.endpoint).contains(Secrets.MASK) && !target.isMasked()) {
+                plan.addUnshown(
+                        subscription, "subscribe " + shown, () -> subscribeAgain(subscription, topic, target, arn));
+            }
             changes.forEach((key, value) -> plan.add(
                     subscription,
                     "change subscription of " + shown + ": " + key,
                     () -> topics.setSubscriptionAttribute(arn, key, value)));
-            if (listed.endpoint.contains(":****@") && !listed.endpoint.equals(target.endpoint)) {
-                plan.addUnshown(
-                        subscription, "subscribe " + shown, () -> subscribeAgain(subscription, topic, target, arn));
-            }
         }
-        return listed;
+    }
+
+    /** The subscriptions that may be those of this target. Of several passwords, the newest is the likeliest. */
+    private List<String> fitting(Target target, Target listed, List<String> arns) {
+        if (!listed.endpoint.contains("?")) {
+            return arns.reversed();
+        }
+        return arns.stream()
+                .filter(arn -> target.isMasked()
+                        || Secrets.fits(
+                                topics.subscriptionAttributes(arn).getOrDefault(WITH_QUERY, listed.endpoint),
+                                target.endpoint))
+                .toList();
     }
 
     /** A password cannot be read, but with the same one Subscribe returns the subscription that exists. */
@@ -111,8 +145,8 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
         place.require(
                 topics.subscribe(topic, target.protocol, target.endpoint, settings)
                         .equals(arn),
-                "was subscribed with another password, and now is with both; once the new subscription is confirmed,"
-                        + " run: sluice topic unsubscribe " + arn);
+                "was subscribed with another password or token, and now is with both; once the new subscription is"
+                        + " confirmed, run: sluice topic unsubscribe " + arn);
     }
 
     /** Each is set alone, so those come first that permit others: a nested filter needs its scope. */
@@ -142,7 +176,9 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
         YamlValue endpoint = subscription.member("endpoint");
         Target target = new Target(
                 subscription.member("protocol").text(),
-                endpoint.text().startsWith("arn:") ? plan.localized(endpoint.text()) : secrets.inUrl(endpoint));
+                endpoint.text().startsWith("arn:")
+                        ? plan.localized(endpoint.text())
+                        : secrets.inUrl(endpoint, endpoint.text()));
         Plan.Names names = Map.of("sqs", plan.queues(), "kinesis", plan.streams(), "firehose", plan.deliveryStreams())
                 .get(target.protocol);
         if (names != null) {

@@ -134,8 +134,8 @@ public final class DestinationSettings {
             Setting.mutating(
                     "url",
                     "--url",
-                    SettingType.text("URL"),
-                    "Post the batches there; the bucket gets those that fail.",
+                    SettingType.textOrFile("URL"),
+                    "Post the batches to this URL, or that in @FILE; the bucket gets those that fail.",
                     all -> all.shownEndpoint().getEndpointConfiguration().getUrl(),
                     (all, url) ->
                             all.endpoint().getEndpointConfigurationBuilder().setUrl(url)),

@@ -3,6 +3,7 @@ package io.sluice.client.cli.setting;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Seconds;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.TypeConversionException;
@@ -34,6 +35,19 @@ public record SettingType<V>(
     /** An option may name a file, as {@code @FILE}. */
     public static SettingType<String> textOrFile(String label) {
         return of(label, text -> BodyText.setting(text).strip(), text -> text);
+    }
+
+    /** Each option may name a file, as {@code @FILE}. */
+    public static SettingType<List<String>> textsOrFiles(String label) {
+        return new SettingType<>(label, true, SettingType::readFiles, List::copyOf);
+    }
+
+    private static List<String> readFiles(List<String> written) throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (String text : written) {
+            texts.add(BodyText.setting(text));
+        }
+        return texts;
     }
 
     public static SettingType<List<String>> texts(String label) {

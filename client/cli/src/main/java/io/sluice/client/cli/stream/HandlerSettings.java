@@ -14,8 +14,8 @@ public final class HandlerSettings {
             new Setting<>(
                     "url",
                     "--url",
-                    SettingType.texts("URL"),
-                    "Post to this URL; repeatable.",
+                    SettingType.textsOrFiles("URL"),
+                    "Post to this URL, or that in @FILE; repeatable.",
                     HttpHandler::urls,
                     HttpHandler::withUrls),
             new Setting<>(

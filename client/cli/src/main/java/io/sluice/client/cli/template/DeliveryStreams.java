@@ -3,6 +3,7 @@ package io.sluice.client.cli.template;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Translates the delivery streams of Firehose. One whose files would differ from AWS's is skipped as a whole. */
 record DeliveryStreams(Resources resources) {
@@ -34,6 +35,11 @@ record DeliveryStreams(Resources resources) {
         }
         addDestination(added, found.orElseThrow());
         addAccessKey(added, found.orElseThrow(), resources.stack.nameOf(resource, Kind.DELIVERY_STREAM));
+        // To ask for no encryption drops no protection.
+        Stream.of(found.orElseThrow(), found.orElseThrow().member("S3Configuration"))
+                .forEach(bucket -> bucket.member("EncryptionConfiguration")
+                        .member("NoEncryptionConfig")
+                        .isGiven());
         Value backup = found.orElseThrow().member("S3BackupMode");
         if (backup.textOr("").equals("Enabled")) {
             resources.omit(backup, "Sluice writes no second copy of the records");

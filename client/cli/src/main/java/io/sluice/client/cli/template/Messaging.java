@@ -38,7 +38,7 @@ final class Messaging {
 
     private final Resources resources;
 
-    /** By the ARN of their queue or topic. */
+    /** By the ARN of their resource. */
     private final Map<String, ObjectNode> policies = new HashMap<>();
 
     Messaging(Resources resources) {
@@ -96,6 +96,22 @@ final class Messaging {
                     kind.arn("", "", resources.nameIn(kind, target)), given.deepCopy(), Messaging::joined);
             resources.find(kind, target).section("attributes", document).set("Policy", document, policy);
         }
+    }
+
+    /** Returns false for the policy of anything but a stream. */
+    boolean addStreamPolicy(Value resource) {
+        Value target = resource.member("Properties").member("ResourceArn");
+        if (!target.text().matches("arn:[^/]*:stream/[^/]*")) {
+            resources.omit(resource, "a template can set only the policy of a stream; use PutResourcePolicy");
+            return false;
+        }
+        Value document = resource.member("Properties").member("ResourcePolicy");
+        ObjectNode given = resources.stack.withPlaceholders(() -> Json.object(document));
+        accountsAsTexts(given);
+        ObjectNode policy = policies.merge(
+                Kind.STREAM.arn("", "", resources.nameIn(Kind.STREAM, target)), given, Messaging::joined);
+        resources.find(Kind.STREAM, target).set("policy", document, policy);
+        return true;
     }
 
     /** YAML reads an account without quotes as a number. */

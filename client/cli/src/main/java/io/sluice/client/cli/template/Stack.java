@@ -39,7 +39,7 @@ final class Stack implements Intrinsics.Scope {
         this.region = region;
         this.root = new Value(
                 new Value.Source(file, intrinsics::evaluate), "the template", document.getStartMark(), document);
-        this.parameters = new Parameters(root.member("Parameters"), options.parameters);
+        this.parameters = new Parameters(root.member("Parameters"), options.values());
     }
 
     Value resources() {

@@ -36,12 +36,15 @@ public final class Template {
             + "|FilterPolicyScope|RawMessageDelivery|DeliveryPolicy)|DeliveryStatusLogging|DataProtectionPolicy"
             + "|StreamEncryption|DesiredShardLevelMetrics|WarmThroughputMiBps";
 
+    private static final String PROTECTIONS = ".*(StreamEncryption|EncryptionConfiguration|DataProtectionPolicy).*";
+
     private final Stack stack;
     private final Resources resources;
     private final Messaging messaging;
     private final Functions functions;
     private final EventSources sources;
     private final Subscriptions subscriptions;
+    private final List<String> droppedProtections = new ArrayList<>();
     private final Set<Value> translated = new HashSet<>();
 
     /** Skipped resources that have their note. */
@@ -114,6 +117,7 @@ public final class Template {
                 resources.switchedOff,
                 resources.notes,
                 resources.omissions,
+                droppedProtections,
                 resources.generatedNames,
                 outputs);
     }
@@ -153,6 +157,7 @@ public final class Template {
             case "AWS::SNS::TopicPolicy" -> always(resource -> messaging.addPolicy(resource, Kind.TOPIC, "Topics"));
             case "AWS::SNS::TopicInlinePolicy" ->
                 always(resource -> messaging.addPolicy(resource, Kind.TOPIC, "TopicArn"));
+            case "AWS::Kinesis::ResourcePolicy" -> Optional.of(messaging::addStreamPolicy);
             case "AWS::SNS::Topic" -> always(this::addInlineSubscriptions);
             case "AWS::SNS::Subscription" ->
                 Optional.of(resource -> subscriptions.add(
@@ -217,11 +222,15 @@ public final class Template {
             unread.stream()
                     .filter(harmful)
                     .forEach(path -> resources.omit(resource, "Sluice lacks the property " + path));
+            unread.stream()
+                    .filter(path -> path.matches(PROTECTIONS) && !type.endsWith("::Function"))
+                    .forEach(path -> droppedProtections.add(
+                            resource.about("its " + path + " would have no effect; to encrypt, use sluice"
+                                    + " encryption activate, or the bucket's own encryption")));
             Stream<String> beside =
                     Stream.of("Connectors").filter(key -> resource.has(key) && !type.endsWith("::Topic"));
             noteUnread(resource, Stream.concat(unread.stream().filter(harmful.negate()), beside));
-        } else if (type.equals("AWS::Kinesis::ResourcePolicy") && stack.isEnabled(resource)) {
-            resources.omit(resource, "a template cannot set the policy of a stream; use PutResourcePolicy");
+
         } else if (type.matches("AWS::(CloudFormation::Stack|Serverless::Application)") && stack.isEnabled(resource)) {
             resources.omit(resource, "a nested stack may have queues, topics or streams; apply its template by itself");
         } else if (!explained.contains(resource) && !resources.taken.contains(resource)) {

@@ -1,10 +1,13 @@
 package io.sluice.client.cli.template;
 
+import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,7 +25,7 @@ public final class TemplateOptions {
     @Option(
             names = "--parameter",
             paramLabel = "NAME=VALUE",
-            description = "A parameter of a template, or a value that it imports.")
+            description = "A parameter of a template, or a value that it imports. One with NoEcho may be @FILE.")
     Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
@@ -47,6 +50,24 @@ public final class TemplateOptions {
     @Option(names = "--partial", description = "Apply a template without the parts that Sluice refuses.")
     boolean partial;
 
+    /** The values that were given for parameters with NoEcho, and read from their files. */
+    private final Map<String, String> secrets = new LinkedHashMap<>();
+
+    /** Notes that a parameter has NoEcho, and returns the value that was given for it. */
+    public Optional<String> readSecret(String name) throws IOException {
+        String given = parameters.get(name);
+        if (given != null) {
+            secrets.put(name, BodyText.setting(given));
+        }
+        return Optional.ofNullable(secrets.get(name));
+    }
+
+    Map<String, String> values() {
+        Map<String, String> values = new LinkedHashMap<>(parameters);
+        values.putAll(secrets);
+        return values;
+    }
+
     public boolean allowsOmissions() {
         return partial;
     }
@@ -55,9 +76,11 @@ public final class TemplateOptions {
         return stack != null;
     }
 
-    /** The same for the same parameters, in any order. */
+    /** The same for the same parameters, in any order. Its hash is stored, and must not confirm a guessed secret. */
     public String parametersAsText() {
-        return new TreeMap<>(parameters).toString();
+        Map<String, String> open = new TreeMap<>(parameters);
+        open.keySet().removeAll(secrets.keySet());
+        return open.toString();
     }
 
     public boolean isAnyGiven() {

@@ -16,6 +16,7 @@ import org.yaml.snakeyaml.nodes.Node;
  * @param switchedOff the names of the pipes that must not run, by their source
  * @param notes one line for each thing that is skipped or changed without harm
  * @param omissions one line for each thing that is skipped although messages depend on it
+ * @param droppedProtections one line for each skipped encryption or masking, which only development may do without
  * @param generatedNames by logical id
  */
 public record Translation(
@@ -27,6 +28,7 @@ public record Translation(
         SetMultimap<Resource, String> switchedOff,
         List<String> notes,
         List<String> omissions,
+        List<String> droppedProtections,
         Map<String, String> generatedNames,
         Map<String, String> outputs) {
 

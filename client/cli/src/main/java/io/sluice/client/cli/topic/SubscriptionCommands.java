@@ -35,7 +35,8 @@ final class SubscriptionCommands {
         @Parameters(
                 index = "1",
                 paramLabel = "ENDPOINT",
-                description = "A queue or stream by name or ARN, a URL, an email address, +NUMBER, or a device's ARN.")
+                description = "A queue or stream by name or ARN, a URL, an email address, +NUMBER, or a device's ARN."
+                        + " @FILE reads it from a file.")
         private String endpoint;
 
         @Option(
@@ -80,8 +81,9 @@ final class SubscriptionCommands {
                                     .writeValueAsString(
                                             Map.of("deadLetterTargetArn", resources.queueArn(deadLetterQueue))));
                 }
-                String chosen = protocol.isEmpty() ? protocolOf(endpoint) : protocol;
-                String arn = client.topics().subscribe(topic, chosen, resources.endpoint(chosen, endpoint), attributes);
+                String target = BodyText.setting(endpoint);
+                String chosen = protocol.isEmpty() ? protocolOf(target) : protocol;
+                String arn = client.topics().subscribe(topic, chosen, resources.endpoint(chosen, target), attributes);
                 if (chosen.matches("http.*|email.*")) {
                     cluster.err().println("the endpoint gets a link, and messages only after it has followed that");
                 }

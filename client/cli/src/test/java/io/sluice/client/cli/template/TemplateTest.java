@@ -355,6 +355,39 @@ final class TemplateTest {
                         "Service:sns sqs:SendMessage sqs:shop-Q sns:999999999999:far");
     }
 
+    @Test
+    void aStreamGetsItsPolicy() {
+        Translation result = translate("""
+                Resources:
+                  S: {Type: 'AWS::Kinesis::Stream'}
+                  P:
+                    Type: AWS::Kinesis::ResourcePolicy
+                    Properties:
+                      ResourceArn: !GetAtt S.Arn
+                      ResourcePolicy: {Statement: [{Effect: Deny, Principal: '*', Action: 'kinesis:GetRecords'}]}
+                """);
+
+        assertThat(result.omissions()).isEmpty();
+        assertThat(file(result).path("streams").path("shop-S").path("policy").toString())
+                .contains("Deny");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Kinesis::Stream                 | StreamEncryption: {EncryptionType: KMS, KeyId: k}              | 1
+            SNS::Topic                      | DataProtectionPolicy: {Name: n}                                | 1
+            KinesisFirehose::DeliveryStream | $bucket}, DeliveryStreamEncryptionConfigurationInput: {}       | 1
+            KinesisFirehose::DeliveryStream | $bucket, EncryptionConfiguration: {KMSEncryptionConfig: {}}}   | 1
+            KinesisFirehose::DeliveryStream | $bucket, EncryptionConfiguration: {NoEncryptionConfig: none}}  | 0
+            """)
+    void aDroppedProtectionIsNamed(String type, String properties, int count) {
+        Translation result = translate("Resources: {R: {Type: 'AWS::%s', Properties: {%s}}}"
+                .formatted(type, properties)
+                .replace("$bucket", "S3DestinationConfiguration: {BucketARN: 'arn:aws:s3:::b'"));
+
+        assertThat(result.droppedProtections()).hasSize(count);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             AWS::SQS::Queue              | RedrivePolcy: {}                  | 1
