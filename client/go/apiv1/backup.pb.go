@@ -65,9 +65,11 @@ type DescribeRestoreResponse struct {
 	// Whether topics wait with their web hooks, emails, SMS and pushes.
 	TopicsPaused bool `protobuf:"varint,2,opt,name=topics_paused,json=topicsPaused,proto3" json:"topics_paused,omitempty"`
 	// How many handlers, links, delivery streams and channels the restore has paused, and nobody has resumed.
-	PausedPipes   int32 `protobuf:"varint,3,opt,name=paused_pipes,json=pausedPipes,proto3" json:"paused_pipes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	PausedPipes int32 `protobuf:"varint,3,opt,name=paused_pipes,json=pausedPipes,proto3" json:"paused_pipes,omitempty"`
+	// What to do if this node cannot open the stored keys with its sealing file; empty if it can.
+	SealingProblem string `protobuf:"bytes,4,opt,name=sealing_problem,json=sealingProblem,proto3" json:"sealing_problem,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *DescribeRestoreResponse) Reset() {
@@ -119,6 +121,13 @@ func (x *DescribeRestoreResponse) GetPausedPipes() int32 {
 		return x.PausedPipes
 	}
 	return 0
+}
+
+func (x *DescribeRestoreResponse) GetSealingProblem() string {
+	if x != nil {
+		return x.SealingProblem
+	}
+	return ""
 }
 
 // Request of ResumeAfterRestore.
@@ -1550,7 +1559,9 @@ type RestoreNeeds struct {
 	// Whether the cluster can list the objects of its tier.
 	TierListed bool `protobuf:"varint,3,opt,name=tier_listed,json=tierListed,proto3" json:"tier_listed,omitempty"`
 	// Whether secrets are sealed with access.sealingFile.
-	SealingFile   bool `protobuf:"varint,4,opt,name=sealing_file,json=sealingFile,proto3" json:"sealing_file,omitempty"`
+	SealingFile bool `protobuf:"varint,4,opt,name=sealing_file,json=sealingFile,proto3" json:"sealing_file,omitempty"`
+	// The path of that file on the node.
+	SealingPath   string `protobuf:"bytes,5,opt,name=sealing_path,json=sealingPath,proto3" json:"sealing_path,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1611,6 +1622,13 @@ func (x *RestoreNeeds) GetSealingFile() bool {
 		return x.SealingFile
 	}
 	return false
+}
+
+func (x *RestoreNeeds) GetSealingPath() string {
+	if x != nil {
+		return x.SealingPath
+	}
+	return ""
 }
 
 // How a backup is divided among the nodes of a new cluster. Each has the catalog.
@@ -1682,11 +1700,12 @@ var File_sluice_api_v1_backup_proto protoreflect.FileDescriptor
 const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\n" +
 	"\x1asluice/api/v1/backup.proto\x12\rsluice.api.v1\"\x18\n" +
-	"\x16DescribeRestoreRequest\"\x91\x01\n" +
+	"\x16DescribeRestoreRequest\"\xba\x01\n" +
 	"\x17DescribeRestoreResponse\x12.\n" +
 	"\x13original_cluster_id\x18\x01 \x01(\tR\x11originalClusterId\x12#\n" +
 	"\rtopics_paused\x18\x02 \x01(\bR\ftopicsPaused\x12!\n" +
-	"\fpaused_pipes\x18\x03 \x01(\x05R\vpausedPipes\"\x1b\n" +
+	"\fpaused_pipes\x18\x03 \x01(\x05R\vpausedPipes\x12'\n" +
+	"\x0fsealing_problem\x18\x04 \x01(\tR\x0esealingProblem\"\x1b\n" +
 	"\x19ResumeAfterRestoreRequest\"\x1c\n" +
 	"\x1aResumeAfterRestoreResponse\"Q\n" +
 	"\x13OpenSnapshotRequest\x12\x1b\n" +
@@ -1782,13 +1801,14 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\x05alone\x18\x03 \x01(\bR\x05alone\x121\n" +
 	"\x05parts\x18\x04 \x01(\v2\x1b.sluice.api.v1.RestorePartsR\x05parts\x12\x12\n" +
 	"\x04part\x18\x05 \x01(\x05R\x04part\x12!\n" +
-	"\fpoint_millis\x18\x06 \x01(\x03R\vpointMillis\"\x90\x01\n" +
+	"\fpoint_millis\x18\x06 \x01(\x03R\vpointMillis\"\xb3\x01\n" +
 	"\fRestoreNeeds\x12\x17\n" +
 	"\akey_ids\x18\x01 \x03(\tR\x06keyIds\x12#\n" +
 	"\rtier_location\x18\x02 \x01(\tR\ftierLocation\x12\x1f\n" +
 	"\vtier_listed\x18\x03 \x01(\bR\n" +
 	"tierListed\x12!\n" +
-	"\fsealing_file\x18\x04 \x01(\bR\vsealingFile\"b\n" +
+	"\fsealing_file\x18\x04 \x01(\bR\vsealingFile\x12!\n" +
+	"\fsealing_path\x18\x05 \x01(\tR\vsealingPath\"b\n" +
 	"\fRestoreParts\x12\x16\n" +
 	"\x06backup\x18\x01 \x01(\tR\x06backup\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x05R\x05count\x12$\n" +

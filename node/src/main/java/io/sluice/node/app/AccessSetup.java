@@ -4,6 +4,8 @@ import io.sluice.node.app.config.AccessSettings;
 import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.tasks.PeriodicTasks;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.Caller;
@@ -12,12 +14,14 @@ import io.sluice.node.edge.keys.AccessKeyAuthenticator;
 import io.sluice.node.edge.keys.KeyRing;
 import io.sluice.node.edge.keys.RoleLogin;
 import io.sluice.node.edge.keys.RootKey;
+import io.sluice.node.edge.keys.SealingCheck;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.keys.TokenAuthenticator;
 import io.sluice.node.edge.oidc.Issuer;
 import io.sluice.node.edge.oidc.IssuerKeys;
 import io.sluice.node.edge.oidc.TokenVerifier;
 import io.sluice.node.edge.wire.sign.Verifier;
+import io.sluice.node.model.TabletId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -44,6 +48,8 @@ record AccessSetup(
         Optional<RoleLogin> login,
         Caller developmentCaller) {
     private static final long USES_NOTED_MILLIS = 60_000;
+    static final long SEALING_CHECK_MILLIS = 5_000;
+    private static final int KEYS_CHECKED_MAX = 1_000;
 
     static AccessSetup of(
             NodeConfig config,
@@ -122,6 +128,20 @@ record AccessSetup(
         return configured.isEmpty()
                 ? Optional.of(config.dataDir().resolve("sealing.key")).filter(file -> needsKeys(config))
                 : Optional.of(Path.of(configured));
+    }
+
+    /** Looks at the first page of keys, which is enough to notice another file. */
+    SealingCheck sealingCheck(NodeConfig config, ReplicationServices.Running running) {
+        return new SealingCheck(
+                seal,
+                sealingFile(config)
+                        .map(file -> file.toAbsolutePath().toString())
+                        .orElse(""),
+                () -> running.tablets()
+                        .queryStale(TabletId.CATALOG, new CatalogQuery.ListKeys("", KEYS_CHECKED_MAX))
+                        .filter(CatalogReply.Keys.class::isInstance)
+                        .map(reply -> ((CatalogReply.Keys) reply).keys())
+                        .orElse(List.of()));
     }
 
     /** Refuses metrics that anybody could read on a node that demands keys. */

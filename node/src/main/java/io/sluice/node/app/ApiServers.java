@@ -42,6 +42,7 @@ import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.IdentityEndpoint;
 import io.sluice.node.edge.keys.RoleOperations;
+import io.sluice.node.edge.keys.SealingCheck;
 import io.sluice.node.edge.overview.OverviewEndpoint;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
@@ -64,7 +65,6 @@ import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.raft.Processors;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
@@ -299,7 +299,8 @@ final class ApiServers {
             AccessSetup access,
             Providers providers,
             HttpApiServer http) {
-        EnvelopeSigner signer = new EnvelopeSigner(() -> secret(running));
+        EnvelopeSigner signer =
+                new EnvelopeSigner(() -> secret(running).map(secret -> EnvelopeSigner.seed(secret, access.seal())));
         http.serveCertificate(signer::certificate);
         Optional<PolicyCache> policies = access.mode() == AccessMode.KEYS
                 ? Optional.of(new PolicyCache(parts.router(), QueueRouting.POLICIES))
@@ -404,6 +405,10 @@ final class ApiServers {
         AccessKeyOperations keys =
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
         List<String> issuers = config.access().issuerNames();
+        SealingCheck sealing = access.sealingCheck(config, running);
+        PeriodicTasks checks = running.tasks().newGroup();
+        shutdown.add("sealing-check", checks::close);
+        checks.every(AccessSetup.SEALING_CHECK_MILLIS, "sealing-check", sealing::log);
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
                 new RoleEndpoint(
@@ -427,8 +432,8 @@ final class ApiServers {
                         running.logEnds(),
                         running.tablets().copies(),
                         running.lastBackup(),
-                        new RestorePause(running.router(), running.tablets()),
-                        deadlineNanos -> restoreNeeds(running, access, tier, deadlineNanos),
+                        new RestorePause(running.router(), running.tablets(), sealing),
+                        deadlineNanos -> restoreNeeds(running, sealing, tier, deadlineNanos),
                         binder,
                         executor));
     }
@@ -459,7 +464,7 @@ final class ApiServers {
     }
 
     private static RestoreNeeds restoreNeeds(
-            ReplicationServices.Running running, AccessSetup access, TierSetup tier, long deadlineNanos) {
+            ReplicationServices.Running running, SealingCheck sealing, TierSetup tier, long deadlineNanos) {
         return RestoreNeeds.newBuilder()
                 .addAllKeyIds(running.memberAdministration()
                         .describe(deadlineNanos)
@@ -467,7 +472,8 @@ final class ApiServers {
                         .needed())
                 .setTierLocation(tier.description().getLocation())
                 .setTierListed(tier.objects().tier().blocks().canList())
-                .setSealingFile(access.seal().sealing() != AccessKey.Sealing.CLEAR)
+                .setSealingFile(!sealing.file().isEmpty())
+                .setSealingPath(sealing.file())
                 .build();
     }
 }

@@ -37,7 +37,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Formation {
     private static final Logger LOG = LoggerFactory.getLogger(Formation.class);
-    private static final int SECRET_BYTES = 32;
+    /** Release 0.4.0 made secrets of 32 bytes. With a longer one, the key of envelopes also needs the sealing file. */
+    private static final int SECRET_BYTES = 64;
+
     private static final long ASK_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 200;
     private static final int PAUSES_PER_LINE = 25;

@@ -182,6 +182,9 @@ public final class Format {
     /** No member can run a release that has no TLS between nodes, so a node with access keys always demands it. */
     public static final int AUTHENTICATED_PEERS = SIXTEENTH;
 
+    /** The signing keys of web hooks and handlers, and the secrets in URLs, are stored sealed. */
+    public static final int SEALED_SECRETS = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

@@ -136,6 +136,10 @@ public final class BackupJob {
                 : repository.incompleteTablets(
                         backup.id(), repository.times(backup.id()).get(0));
         results.accept(new Taken(backup.id(), BackupReader.bytes(manifest), writer.storedBytes(), incomplete));
+        new BackupNeeds(repository, backup.id(), repository.times(backup.id()).get(0))
+                .sealingFile()
+                .ifPresent(file -> out.accept("keep a copy of " + file
+                        + ": it is in no backup, and a restored cluster needs it to open its keys and secrets"));
         if (options.keep > 0) {
             repository
                     .keepNewest(manifest.getClusterId(), options.keep)

@@ -64,10 +64,17 @@ public final class BackupNeeds {
             (keyFile.isPresent() ? missing : unchecked).add("the encryption keys " + lacking);
         }
         checkTier(tier, out);
-        if (point.getNeeds().getSealingFile()) {
-            unchecked.add("the file of access.sealingFile");
+        if (sealingFile().isPresent()) {
+            unchecked.add(sealingFile().orElseThrow());
         }
         return this;
+    }
+
+    /** Names the file without which the backup's secrets cannot be opened, if there is one. */
+    public Optional<String> sealingFile() {
+        String path = point.getNeeds().getSealingPath();
+        return Optional.of(path.isEmpty() ? "the file of access.sealingFile" : "the sealing file " + path)
+                .filter(any -> point.getNeeds().getSealingFile());
     }
 
     private void checkTier(Optional<ObjectStore> tier, Consumer<String> out) throws IOException {

@@ -30,7 +30,8 @@ public final class BackupReader {
     private static final String STAGING = "restore";
 
     /** What a data directory may hold without belonging to a cluster. */
-    private static final Set<String> HARMLESS = Set.of(STAGING, "lost+found", "node.id", "node.lock", "root.key");
+    private static final Set<String> HARMLESS =
+            Set.of(STAGING, "lost+found", "node.id", "node.lock", "root.key", "sealing.key");
 
     private final Repository repository;
     private final String id;

@@ -12,6 +12,7 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.keys.SealingCheck;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
@@ -20,13 +21,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Shows and ends the pause of all that calls the outside world after a restore. Methods block. */
-public record RestorePause(Router router, Tablets tablets) {
+public record RestorePause(Router router, Tablets tablets, SealingCheck sealing) {
     /** Reads this node's replica, so that it also answers while the catalog has no leader. */
     DescribeRestoreResponse describe() {
         CatalogReply.Origin origin = router.origin().orElse(CatalogReply.Origin.NONE);
         return DescribeRestoreResponse.newBuilder()
                 .setOriginalClusterId(origin.clusterId())
                 .setTopicsPaused(origin.paused())
+                .setSealingProblem(sealing.problem())
                 .setPausedPipes(tablets.queryStale(TabletId.CATALOG, new ConsumerQuery.ListPipes())
                         .map(pipes -> paused(pipes).size())
                         .orElse(0))

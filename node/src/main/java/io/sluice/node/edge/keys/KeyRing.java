@@ -9,6 +9,9 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.access.Wildcards;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.oidc.VerifiedToken;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.RequestId;
@@ -49,6 +52,10 @@ public final class KeyRing {
 
     /** Length of a key id in characters. */
     static final int ID_CHARS = 20;
+
+    private static final String OTHER_SEALING_FILE =
+            "This key or role was sealed under another sealing file than this node"
+                    + " has. With the root key, `sluice status` tells what to do.";
 
     private static final int ID_CHARS_MAX = 128;
 
@@ -181,8 +188,13 @@ public final class KeyRing {
         if (kept.size() >= KEPT_MAX) {
             kept.clear();
         }
-        Optional<CachedKey> key = stored.filter(found -> !found.isRole() || issuers.containsKey(found.issuer()))
-                .flatMap(this::open);
+        Optional<AccessKey> valid = stored.filter(found -> !found.isRole() || issuers.containsKey(found.issuer()));
+        Optional<CachedKey> key = valid.flatMap(this::open);
+        if (key.isEmpty()
+                && valid.filter(found -> found.sealing() == AccessKey.Sealing.AES_GCM)
+                        .isPresent()) {
+            return ApiFailure.future(new ApiError(ErrorShape.UNRECOGNIZED_CLIENT, OTHER_SEALING_FILE));
+        }
         kept.put(id, new Kept(key, now, System.nanoTime() + MISSING_NANOS));
         key.ifPresent(CachedKey::use);
         return CompletableFuture.completedFuture(key);
@@ -190,10 +202,9 @@ public final class KeyRing {
 
     private Optional<CachedKey> open(AccessKey stored) {
         Optional<byte[]> secret = seal.open(stored);
-        if (secret.isEmpty()) {
-            LOG.error(
-                    "cannot decrypt an access key: it needs its access.sealingFile or its encryption key id={}",
-                    stored.id());
+        // SealingCheck reports the others.
+        if (secret.isEmpty() && stored.sealing() != AccessKey.Sealing.AES_GCM) {
+            LOG.error("cannot decrypt an access key: it needs its encryption key id={}", stored.id());
         }
         Scope scope = new Scope(stored.actions(), stored.resources());
         return secret.map(bytes -> new CachedKey(

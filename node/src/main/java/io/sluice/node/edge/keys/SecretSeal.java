@@ -37,9 +37,13 @@ public final class SecretSeal {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final byte[] PURPOSE = "sluice access keys, 1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PURPOSE_OF_DIGESTS = "sluice digests, 1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PURPOSE_OF_NODES = "sluice nodes, 1".getBytes(StandardCharsets.US_ASCII);
 
-    /** The first key encrypts; all are tried for decryption. Empty without a sealing secret. */
+    /**
+     * All are tried for decryption. The first is that of the file's bytes. The last is the same on all nodes, however
+     * their files end. Empty without a sealing secret.
+     */
     private final List<SecretKeySpec> keys;
 
     private final SecureRandom random;
@@ -111,7 +115,6 @@ public final class SecretSeal {
         return new SecretSeal(
                 Stream.concat(Stream.of(sealingSecret), spellings.stream().filter(bytes -> bytes.length > 0))
                         .map(secret -> new SecretKeySpec(derived(secret, PURPOSE), "AES"))
-                        .distinct()
                         .toList(),
                 random);
     }
@@ -138,9 +141,12 @@ public final class SecretSeal {
         }
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
+        return seal(keys.getFirst(), nonce, id, account, secret);
+    }
+
+    private static Bytes seal(SecretKeySpec key, byte[] nonce, String id, String account, byte[] secret) {
         try {
-            byte[] sealed =
-                    cipher(Cipher.ENCRYPT_MODE, keys.get(0), nonce, id, account).doFinal(secret);
+            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, id, account).doFinal(secret);
             byte[] stored = Arrays.copyOf(nonce, NONCE_BYTES + sealed.length);
             System.arraycopy(sealed, 0, stored, NONCE_BYTES, sealed.length);
             return new Bytes(stored);
@@ -155,6 +161,25 @@ public final class SecretSeal {
                 + Base64.getEncoder()
                         .encodeToString(seal(id, account, secret.getBytes(StandardCharsets.UTF_8))
                                 .array());
+    }
+
+    /**
+     * Like {@link #sealText}, but every node makes the same text of the same secret. The nonce is a keyed digest of all
+     * that is sealed, so no two secrets share one. Needs a sealing secret.
+     */
+    String sealTextRepeatably(String id, String account, String secret) {
+        byte[] nonce = Arrays.copyOf(
+                digest("nonce\n" + id + "\n" + account + "\n" + secret).orElseThrow(), NONCE_BYTES);
+        Bytes sealed = seal(keys.getLast(), nonce, id, account, secret.getBytes(StandardCharsets.UTF_8));
+        return Sealing.AES_GCM.number() + " " + Base64.getEncoder().encodeToString(sealed.array());
+    }
+
+    /** 32 bytes that all nodes compute alike, and nobody without the sealing secret; empty if there is none. */
+    public Optional<byte[]> digest(String text) {
+        return keys.reversed().stream()
+                .findFirst()
+                .map(key ->
+                        derived(derived(key.getEncoded(), PURPOSE_OF_DIGESTS), text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** The inverse of {@link #sealText}. */

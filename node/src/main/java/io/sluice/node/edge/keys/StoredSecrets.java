@@ -23,9 +23,9 @@ public record StoredSecrets(SecretSeal seal, String account) {
 
     /** Clear without a sealing file, and while a node may run that could not open it. */
     public String store(String secret, int format) {
-        return secret.isEmpty() || format < Format.SIXTEENTH || seal.sealing() == AccessKey.Sealing.CLEAR
+        return secret.isEmpty() || format < Format.SEALED_SECRETS || seal.sealing() == AccessKey.Sealing.CLEAR
                 ? secret
-                : seal.sealText(ID, account, secret);
+                : seal.sealTextRepeatably(ID, account, secret);
     }
 
     /** @param url a valid one */

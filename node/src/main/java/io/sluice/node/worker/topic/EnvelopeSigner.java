@@ -3,6 +3,7 @@ package io.sluice.node.worker.topic;
 import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
+import io.sluice.node.edge.keys.SecretSeal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ public final class EnvelopeSigner {
     /** A pattern. Envelopes of earlier releases have the path without a digest. */
     public static final String CERTIFICATE_PATHS = "^/SimpleNotificationService(?:-[0-9a-f]{32})?\\.pem$";
 
+    private static final int EARLIER_SECRET_CHARS = 64;
     private static final int PRIME_BITS = 1024;
     private static final BigInteger EXPONENT = RSAKeyGenParameterSpec.F4;
     private static final String HMAC = "HmacSHA512";
@@ -40,6 +42,17 @@ public final class EnvelopeSigner {
 
     public EnvelopeSigner(Supplier<Optional<String>> secretHex) {
         this.secretHex = secretHex;
+    }
+
+    /**
+     * What the key is derived from. Every backup has the cluster's secret, so that alone must not be enough. A cluster
+     * of an earlier release keeps its key, because its subscribers may hold a copy of the certificate.
+     */
+    public static String seed(String clusterSecretHex, SecretSeal seal) {
+        return seal.digest("envelopes\n" + clusterSecretHex)
+                .filter(any -> clusterSecretHex.length() > EARLIER_SECRET_CHARS)
+                .map(HexFormat.of()::formatHex)
+                .orElse(clusterSecretHex);
     }
 
     /** In PEM; empty until the node has joined its cluster. */

@@ -41,8 +41,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Exits with 4 unless every node is reachable, has all its replicas and is fit to lead, and"
-                    + " every tablet has a leader.")
+            description = "Exits with 4 unless every node is reachable, has all its replicas and is fit to lead,"
+                    + " every tablet has a leader, and the sealing file opens the keys.")
     private boolean check;
 
     @Override
@@ -63,19 +63,28 @@ public final class StatusCommand implements Callable<Integer> {
                             ? client.restore().describe()
                             : DescribeRestoreResponse.getDefaultInstance();
             String paused = BackupCommands.Resume.advice(restore);
+            String sealing = restore.getSealingProblem().isEmpty()
+                    ? ""
+                    : "\n\nwrong sealing file: " + restore.getSealingProblem();
             out.print(
-                    () -> object(nodes, tablets, placement, keys, tier, !paused.isEmpty()),
+                    () -> withSealingProblem(object(nodes, tablets, placement, keys, tier, !paused.isEmpty()), restore),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + unfitNodes(nodes)
                             + freeSpace(nodes) + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets)
-                            + paused
-                            + "\n\n"
+                            + paused + sealing + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
-            boolean healthy = readiness.ready() && unfitNodes(nodes).isEmpty();
+            boolean healthy = readiness.ready() && unfitNodes(nodes).isEmpty() && sealing.isEmpty();
             return check && !healthy ? ExitCode.CONDITION : ExitCode.OK;
         });
+    }
+
+    private static Map<String, Object> withSealingProblem(Map<String, Object> status, DescribeRestoreResponse restore) {
+        if (!restore.getSealingProblem().isEmpty()) {
+            status.put("sealing_problem", restore.getSealingProblem());
+        }
+        return status;
     }
 
     private static String aws(ClusterInfo cluster) {
