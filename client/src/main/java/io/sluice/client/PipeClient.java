@@ -80,8 +80,18 @@ public final class PipeClient {
         }
     }
 
-    /** A pipe as it is now. {@code lastError} is empty unless its last delivery has failed. */
-    public record Info(Definition definition, boolean paused, String lastError) {}
+    /**
+     * A pipe as it is now.
+     *
+     * @param lastError empty unless its last delivery has failed, or a policy stops it
+     * @param creator ARN of the user or role on whose behalf it runs; empty if that is not known
+     */
+    public record Info(Definition definition, boolean paused, String lastError, String creator) {
+        /** One without a creator. */
+        public Info(Definition definition, boolean paused, String lastError) {
+            this(definition, paused, lastError, "");
+        }
+    }
 
     PipeClient(PromptCalls calls) {
         this.calls = calls;
@@ -143,7 +153,8 @@ public final class PipeClient {
                                 "",
                                 Optional.of(pipe.getLink()).filter(any -> pipe.hasLink())),
                         pipe.getPaused(),
-                        pipe.getLastError()))
+                        pipe.getLastError(),
+                        pipe.getCreator()))
                 .toList();
     }
 

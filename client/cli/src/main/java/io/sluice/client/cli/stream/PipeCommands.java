@@ -188,6 +188,7 @@ public final class PipeCommands implements Runnable {
                     "handler",
                     show.apply(pipe.handler().map(HandlerSettings::of).orElse(Map.of())));
             fields.put("paused", info.paused());
+            fields.put("creator", info.creator());
             fields.put("last_error", info.lastError());
             if (withLinks) {
                 fields.put("link", show.apply(pipe.link().map(LinkSettings::of).orElse(Map.of())));
