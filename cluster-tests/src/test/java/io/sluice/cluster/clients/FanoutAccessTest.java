@@ -2,6 +2,7 @@ package io.sluice.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
@@ -213,6 +214,43 @@ final class FanoutAccessTest {
         }
     }
 
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void subscribingNeedsTheRightToWriteOrAPolicyThatAdmitsTheTopic() {
+        try (SluiceClient own = client(OWN, "*");
+                SluiceClient news = client(OWN, "sns:*")) {
+            String topic = news.topics().createTopic("newsletter");
+            own.queues().createQueue("payouts");
+            own.queues().createQueue("unread");
+            String stream = "arn:aws:kinesis:us-east-1:" + OWN + ":stream/payouts";
+            String files = "arn:aws:firehose:us-east-1:" + OWN + ":deliverystream/payouts";
+            String deadLetters = "{\"deadLetterTargetArn\":\"unread\"}";
+
+            assertThatThrownBy(() -> news.topics().subscribe(topic, "payouts", RAW))
+                    .hasMessageContaining("sqs:sendmessage");
+            assertThatThrownBy(() -> news.topics().subscribe(topic, "kinesis", stream, Map.of()))
+                    .hasMessageContaining("kinesis:putrecord");
+            assertThatThrownBy(() -> news.topics().subscribe(topic, "firehose", files, Map.of()))
+                    .hasMessageContaining("firehose:putrecord");
+
+            own.queues().setAttributes("payouts", allowing(topic));
+            assertThatThrownBy(() -> news.topics().subscribe(topic, "payouts", Map.of("RedrivePolicy", deadLetters)))
+                    .hasMessageContaining("unread");
+            String subscription = news.topics().subscribe(topic, "payouts", RAW);
+            assertThatThrownBy(() -> news.topics().setSubscriptionAttribute(subscription, "RedrivePolicy", deadLetters))
+                    .hasMessageContaining("unread");
+            own.topics().setSubscriptionAttribute(subscription, "RedrivePolicy", deadLetters);
+            news.topics().publish(topic, TopicMessage.of("admitted"));
+            assertThat(Topics.bodies(own, topic, "payouts")).containsExactly("admitted");
+
+            own.queues().setAttributes("payouts", Map.of("Policy", ""));
+            await().until(() -> {
+                news.topics().publish(topic, TopicMessage.of("no longer admitted"));
+                return !Topics.bodies(own, topic, "unread").isEmpty();
+            });
+        }
+    }
+
     private static Map<String, String> allowing(String topic) {
         return Map.of("Policy", """
                 {"Statement":[{"Effect":"Allow","Principal":{"Service":"sns.amazonaws.com"},
@@ -233,7 +271,8 @@ final class FanoutAccessTest {
         Cluster keyed = CLUSTER.get();
         try (SluiceClient owner = AccessKeys.client(
                 keyed,
-                AccessKeys.create(keyed, "333333333333", List.of("sns:*")).credentials())) {
+                AccessKeys.create(keyed, "333333333333", List.of("sns:*", "sqs:SendMessage"))
+                        .credentials())) {
             TopicClient topics = owner.topics();
             topics.createTopic("links");
             String mail = topics.subscribe("links", "email", "reader@example.org", Map.of());

@@ -185,6 +185,9 @@ public final class Format {
     /** The signing keys of web hooks and handlers, and the secrets in URLs, are stored sealed. */
     public static final int SEALED_SECRETS = SIXTEENTH;
 
+    /** A subscription remembers the targets that only their policies let it name. */
+    public static final int TARGETS_BY_POLICY = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

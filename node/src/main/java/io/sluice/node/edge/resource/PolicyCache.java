@@ -11,6 +11,7 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
 import java.util.Map;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the policies of resources. Each is read from its resource's leader at most once a second and parsed only if
- * its text has changed, so a new policy takes effect on every node within a second. So do the tags that it reads. Thread-safe.
+ * its text has changed, so a new policy takes effect on every node within a second. So do the tags that it
+ * reads. Thread-safe.
  */
 public final class PolicyCache {
     public static final Source STREAMS = new Source(
@@ -85,7 +87,7 @@ public final class PolicyCache {
     private CompletableFuture<Read> ask(LocatedResource resource, @Nullable Kept before) {
         // A stream has no home tablet: its settings are in the catalog.
         boolean stream = resource.name().kind().spansTablets();
-        Source asked = stream ? STREAMS : source;
+        Source asked = stream ? STREAMS : resource.name().kind() == ResourceKind.QUEUE ? QUEUES : source;
         return router.query(
                         stream ? TabletId.CATALOG : resource.tablet(),
                         asked.query().apply(resource.id()),

@@ -16,6 +16,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.time.Instant;
@@ -201,6 +202,38 @@ public final class ResourceAuthorizer {
                 .thenCompose(policy -> PolicyEvaluator.evaluate(asked, policy) == Verdict.DENIED
                         ? ApiFailure.future(Access.denied(asked, Verdict.DENIED))
                         : CompletableFuture.completedFuture(resource));
+    }
+
+    /**
+     * Refuses to have a topic write to a target, unless the caller may write there or the target's policy admits the
+     * topic. Completes with whether the caller's scope alone would not do. Between accounts nothing is checked, because
+     * there each delivery needs the target's policy.
+     */
+    CompletableFuture<Boolean> authorizeDelivery(
+            ApiCall call,
+            ResourceName topic,
+            ResourceName target,
+            Supplier<CompletableFuture<Optional<LocatedResource>>> find) {
+        if (call.caller().identity().trusted()
+                || !call.account().equals(topic.account())
+                || !call.account().equals(target.account())) {
+            return CompletableFuture.completedFuture(false);
+        }
+        Action action = Action.of(target.kind(), target.kind() == ResourceKind.QUEUE ? "SendMessage" : "PutRecord");
+        Instant now = Instant.ofEpochMilli(clockMillis.getAsLong());
+        RequestContext write = new RequestContext(call.caller(), action, Arn.of(region, target), target.account(), now);
+        RequestContext delivery =
+                RequestContext.ofDelivery(Arn.of(region, topic), topic.account(), target, write.arn(), now);
+        return find.get()
+                .thenCompose(found -> found.map(policies::current)
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
+                .thenApply(policy -> {
+                    if (policy.filter(one -> PolicyEvaluator.allowsService(delivery, one))
+                            .isEmpty()) {
+                        var unused = Access.ofResource(write, policy).orThrow();
+                    }
+                    return PolicyEvaluator.evaluate(write, Optional.empty()) != Verdict.ALLOWED;
+                });
     }
 
     /** Authorizes a call for something that the caller's account owns within another's resource; empty if nothing. */

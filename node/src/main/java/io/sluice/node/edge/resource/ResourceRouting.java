@@ -53,6 +53,11 @@ public class ResourceRouting {
                         found.stream().toList(), resource -> authorizer.refuseIfDenied(call, action, resource)));
     }
 
+    /** See {@link ResourceAuthorizer#authorizeDelivery}. */
+    public CompletableFuture<Boolean> authorizeDelivery(ApiCall call, ResourceName topic, ResourceName target) {
+        return authorizer.authorizeDelivery(call, topic, target, () -> findListed(call, target));
+    }
+
     /** See {@link ResourceAuthorizer#authorizeOwner}. */
     protected <T> CompletableFuture<T> authorizeOwner(
             ApiCall call, ResourceName name, CompletableFuture<Optional<T>> ownPart) {

@@ -91,7 +91,9 @@ record SubscriptionOperations(
         attributes.replaceAll(routing::storable);
         return requireDevice(call, subscriber)
                 .thenCompose(exists -> requireDirectPuts(call, topic.name(), subscriber))
-                .thenCompose(exists -> routing.change(
+                .thenCompose(exists ->
+                        new SubscriptionTargets(routing).authorize(call, topic.name(), subscriber, attributes))
+                .thenCompose(allowed -> routing.change(
                         call,
                         topic,
                         request.getRequestId(),
@@ -247,13 +249,16 @@ record SubscriptionOperations(
                 .thenCompose(found -> {
                     SubscriptionVersion before = found.subscription();
                     String value = attributes(found).forChange(call, before.attributes(), name, given);
-                    return routing.change(
+                    CompletableFuture<?> permitted = name.equals(WrittenPolicies.REDRIVE)
+                            ? new SubscriptionTargets(routing).authorizeRedrive(call, found.topic(), before, value)
+                            : CompletableFuture.allOf();
+                    return permitted.thenCompose(allowed -> routing.change(
                             call,
                             found.topic(),
                             request.getRequestId(),
                             ApiOperation.SET_SUBSCRIPTION_ATTRIBUTES,
                             new TopicCommand.ConfigureSubscription(
-                                    found.topic().id(), before.id(), name, routing.storable(name, value)));
+                                    found.topic().id(), before.id(), name, routing.storable(name, value))));
                 })
                 .thenApply(done -> SetSubscriptionAttributesResponse.getDefaultInstance());
     }

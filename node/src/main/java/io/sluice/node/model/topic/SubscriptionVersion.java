@@ -44,6 +44,11 @@ public record SubscriptionVersion(
         return from <= number && number < until;
     }
 
+    /** See {@link WrittenPolicies#TARGETS_BY_POLICY}. */
+    public boolean needsPolicyAt(String targetArn) {
+        return (" " + attribute(WrittenPolicies.TARGETS_BY_POLICY) + " ").contains(" " + targetArn + " ");
+    }
+
     public boolean isConfirmed() {
         return !attributes.containsKey(EXPIRY);
     }

@@ -21,10 +21,16 @@ public final class WrittenPolicies {
     /** Never shown or compared: in development mode, the URL at which the subscriber called, for the links it gets. */
     public static final String LINK_ORIGIN = "LinkOrigin";
 
+    /**
+     * Never shown or compared: the ARNs, between blanks, of those targets of a subscription that the caller could name
+     * only because their policies allowed it. They take its messages only while they have a policy.
+     */
+    public static final String TARGETS_BY_POLICY = "TargetsByPolicy";
+
     private WrittenPolicies() {}
 
     public static boolean isHidden(String name) {
-        return name.equals(ENDPOINT_REGION) || name.equals(LINK_ORIGIN);
+        return name.equals(ENDPOINT_REGION) || name.equals(LINK_ORIGIN) || name.equals(TARGETS_BY_POLICY);
     }
 
     public static Optional<String> text(String stored) {

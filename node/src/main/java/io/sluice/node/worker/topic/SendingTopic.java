@@ -14,7 +14,6 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.model.topic.WrittenPolicies;
@@ -64,7 +63,8 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
     }
 
     /** A refusal loses messages, so it never rests on a cached policy. */
-    CompletableFuture<Boolean> isAllowed(Subscriber subscriber, ResourceName queue, CatalogReply.Placed placed) {
+    CompletableFuture<Boolean> isAllowed(
+            SubscriptionVersion subscription, ResourceName queue, CatalogReply.Placed placed) {
         if (parts.queuePolicies().isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
@@ -72,20 +72,23 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
         PolicyCache policies = parts.queuePolicies().get();
         LocatedResource located = LocatedResource.of(queue, placed);
         return policies.of(located)
-                .thenCompose(cached -> allows(cached, subscriber, queue)
+                .thenCompose(cached -> allows(cached, subscription, queue)
                         ? CompletableFuture.completedFuture(true)
-                        : policies.current(located).thenApply(current -> allows(current, subscriber, queue)));
+                        : policies.current(located).thenApply(current -> allows(current, subscription, queue)));
     }
 
-    private boolean allows(Optional<Policy> policy, Subscriber subscriber, ResourceName queue) {
+    private boolean allows(Optional<Policy> policy, SubscriptionVersion subscription, ResourceName queue) {
+        String targetArn = Arn.of(parts.region(), queue);
         if (policy.isEmpty()) {
-            return queue.account().equals(settings.account()) && queue.account().equals(subscriber.owner());
+            return queue.account().equals(settings.account())
+                    && queue.account().equals(subscription.subscriber().owner())
+                    && !subscription.needsPolicyAt(targetArn);
         }
         RequestContext send = RequestContext.ofDelivery(
                 arn(),
                 settings.account(),
                 queue,
-                Arn.of(parts.region(), queue),
+                targetArn,
                 Instant.ofEpochMilli(parts.clockMillis().getAsLong()));
         return PolicyEvaluator.allowsService(send, policy.get());
     }

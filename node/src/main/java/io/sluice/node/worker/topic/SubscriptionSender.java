@@ -272,7 +272,7 @@ final class SubscriptionSender implements Sender {
                             List.of(new Outgoing(payload, 0, OptionalLong.empty(), "", "", false)),
                             false,
                             router.format(placed.tablet()) >= Format.QUOTAS);
-                    return topic.isAllowed(subscription.subscriber(), queue, placed)
+                    return topic.isAllowed(subscription, queue, placed)
                             .thenCompose(allowed -> allowed
                                     ? router.execute(
                                                     placed.tablet(), request, send, deadlineNanos, OptionalLong.empty())

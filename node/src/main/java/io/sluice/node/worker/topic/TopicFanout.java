@@ -125,7 +125,7 @@ final class TopicFanout implements Fanout {
 
     @Override
     public CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed) {
-        return topic.isAllowed(route.subscription().subscriber(), resource, placed);
+        return topic.isAllowed(route.subscription(), resource, placed);
     }
 
     @Override
