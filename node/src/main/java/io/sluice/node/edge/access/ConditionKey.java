@@ -1,5 +1,8 @@
 package io.sluice.node.edge.access;
 
+import static io.sluice.node.edge.access.RequestContext.REQUEST_TAG;
+import static io.sluice.node.edge.access.RequestContext.TAG_KEYS;
+
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +19,6 @@ import java.util.function.Function;
  */
 record ConditionKey(String name, Function<RequestContext, List<String>> inRequest) {
     static final String RESOURCE_TAG = "aws:resourcetag/";
-    static final String REQUEST_TAG = "aws:requesttag/";
-    static final String TAG_KEYS = "aws:tagkeys";
     private static final String SERVICE_NAMES = "aws:principalservicenameslist";
 
     /** Empty if Sluice cannot tell the key's value. */

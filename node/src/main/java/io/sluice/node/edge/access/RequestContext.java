@@ -27,6 +27,8 @@ public record RequestContext(
         Instant now,
         String sourceArn,
         Map<String, List<String>> operationKeys) {
+    static final String REQUEST_TAG = "aws:requesttag/";
+    static final String TAG_KEYS = "aws:tagkeys";
     private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
     private static final Action PUT = Action.of(ResourceKind.STREAM, "PutRecord");
 
@@ -53,10 +55,10 @@ public record RequestContext(
 
     /** The condition keys of an operation that adds or removes tags. */
     public static Map<String, List<String>> keysOfTagging(Map<String, String> added, List<String> removed) {
-        Map<String, List<String>> keys = byConditionKey(ConditionKey.REQUEST_TAG, added);
+        Map<String, List<String>> keys = byConditionKey(REQUEST_TAG, added);
         List<String> names = new ArrayList<>(added.keySet());
         names.addAll(removed);
-        keys.put(ConditionKey.TAG_KEYS, names);
+        keys.put(TAG_KEYS, names);
         return keys;
     }
 
