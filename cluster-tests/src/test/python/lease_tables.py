@@ -46,7 +46,7 @@ def tables():
     refused("not support DescribeLimits", db.describe_limits)
     refused("protected", db.delete_table, **table)
     db.put_item(**table, Item=key("a"))
-    db.update_continuous_backups(**table, PointInTimeRecoverySpecification={"PointInTimeRecoveryEnabled": True})
+    db.update_continuous_backups(**table, PointInTimeRecoverySpecification={"PointInTimeRecoveryEnabled": False})
     assert db.update_table(**table, DeletionProtectionEnabled=False)["TableDescription"]["ItemCount"] == 1
     assert "kept" in other.list_tables()["TableNames"]
     db.delete_table(**table)
@@ -144,7 +144,7 @@ def range_keys() -> None:
 
 
 def tags_and_time_to_live() -> None:
-    table = create("expiring", Tags=[{"Key": "a", "Value": "1"}], SSESpecification={"Enabled": True})
+    table = create("expiring", Tags=[{"Key": "a", "Value": "1"}], SSESpecification={"Enabled": False})
     arn = db.describe_table(**table)["Table"]["TableArn"]
     db.tag_resource(ResourceArn=arn, Tags=[{"Key": "b", "Value": ""}])
     db.untag_resource(ResourceArn=arn, TagKeys=["a"])

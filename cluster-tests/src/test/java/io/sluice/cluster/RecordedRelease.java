@@ -51,8 +51,11 @@ record RecordedRelease(Release release) {
         return directory().resolve("backups");
     }
 
+    /** Without the encryption that those releases claimed for every queue. */
     List<String> answers() throws IOException {
-        return Files.readAllLines(file("-answers.txt"));
+        return Files.readAllLines(file("-answers.txt")).stream()
+                .filter(line -> !line.endsWith("SqsManagedSseEnabled = true"))
+                .toList();
     }
 
     List<String> ids() throws IOException {

@@ -223,10 +223,12 @@ public final class StoredThings {
         return String.join("; ", Facts.of(Map.of("sent", nodes.ask(queues -> queues.sendMessage(request)))));
     }
 
-    /** Releases before format 12 count no sizes. */
-    private static Map<String, String> withoutSizes(Map<String, String> attributes) {
+    /** Releases before format 12 count no sizes, and those before 16 claim encryption by default. */
+    private static Map<String, String> comparable(Map<String, String> attributes) {
         Map<String, String> rest = new TreeMap<>(attributes);
-        rest.keySet().removeAll(List.of("ApproximateNumberOfBytes", "ApproximateNumberOfMessagesWithoutSize"));
+        rest.keySet()
+                .removeAll(List.of(
+                        "ApproximateNumberOfBytes", "ApproximateNumberOfMessagesWithoutSize", "SqsManagedSseEnabled"));
         return rest;
     }
 
@@ -234,7 +236,7 @@ public final class StoredThings {
     public SortedMap<String, Object> described() {
         SortedMap<String, Object> all = new TreeMap<>();
         for (String queue : QUEUES) {
-            all.put(queue + " attributes", withoutSizes(nodes.attributes(queue)));
+            all.put(queue + " attributes", comparable(nodes.attributes(queue)));
             all.put(
                     queue + " messages",
                     nodes.ask(queues -> queues.browseMessages(BrowseMessagesRequest.newBuilder()

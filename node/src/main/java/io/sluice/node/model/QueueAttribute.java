@@ -18,7 +18,7 @@ public enum QueueAttribute {
     KMS_MASTER_KEY_ID("KmsMasterKeyId", Kind.TEXT),
     KMS_DATA_KEY_REUSE_PERIOD_SECONDS(
             "KmsDataKeyReusePeriodSeconds", number(60, 86_400, 300), Shown.IF_CHANGED_OR_WITH_KEY),
-    SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", choice(Kind.FLAG, "true", "false"), Shown.ALWAYS),
+    SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", choice(Kind.FLAG, "false", "true"), Shown.ALWAYS),
     /** Not in AWS: how long message traces are kept, in seconds. */
     TRACE_RETENTION_PERIOD("TraceRetentionPeriod", number(0, 1_209_600, 0), Shown.IF_SET),
     /** Not in AWS: whether messages that exceed their own time to live are moved to the dead-letter queue. */

@@ -84,6 +84,11 @@ public final class PayloadCipher {
         return failures;
     }
 
+    /** Whether all that is stored from now on is encrypted. Unlike {@link #isActive}, it never throws. */
+    public boolean hasKey() {
+        return active.isPresent();
+    }
+
     public boolean isActive() {
         return keyForWriting().isPresent();
     }

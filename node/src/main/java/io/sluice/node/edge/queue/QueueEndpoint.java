@@ -19,6 +19,7 @@ import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.LeaderAddresses;
 import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
+import io.sluice.node.edge.protection.Protections;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.ConsumerStreams;
@@ -58,6 +59,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private final Authenticator callers;
     private final AuditLog.Gate audit;
     private final String region;
+    private final Protections protections;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
     private final QueueLifecycle lifecycle;
@@ -124,6 +126,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
                 parts.clockMillis());
         this.callers = parts.callers();
         this.audit = parts.audit();
+        this.protections = new Protections(parts.cipher());
         this.receipts = parts.receipts();
         this.region = parts.addresses().region();
         this.times = parts.times();
@@ -180,7 +183,14 @@ public final class QueueEndpoint implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {
         ServiceBinder service = new ServiceBinder(
-                QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE, region, callers, audit, times, leaders);
+                QueueServiceGrpc.getServiceDescriptor(),
+                ResourceKind.QUEUE,
+                region,
+                callers,
+                audit,
+                times,
+                leaders,
+                protections);
         service.unary(QueueServiceGrpc.getCreateQueueMethod(), lifecycle::create);
         service.unary(QueueServiceGrpc.getDeleteQueueMethod(), lifecycle::delete);
         service.unary(QueueServiceGrpc.getPurgeQueueMethod(), lifecycle::purge);

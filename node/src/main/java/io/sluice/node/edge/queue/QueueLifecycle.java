@@ -162,10 +162,19 @@ final class QueueLifecycle {
         var create = new QueueCommand.Create(
                 placed.resource(),
                 plan.name().name(),
-                placed.defaultLimits().asDefaultsOf(attributes),
+                placed.defaultLimits().asDefaultsOf(withoutDisabledEncryption(attributes)),
                 plan.tags(),
                 redrive);
         return routing.execute(call, placed.tablet(), plan.id().step(SECOND), create);
+    }
+
+    /** It is the default, but the rules would find it different from an existing queue that never chose. */
+    private static SortedMap<String, String> withoutDisabledEncryption(SortedMap<String, String> attributes) {
+        SortedMap<String, String> rest = new TreeMap<>(attributes);
+        if (QueueAttribute.KMS_MASTER_KEY_ID.in(attributes).isEmpty()) {
+            rest.remove(QueueAttribute.SQS_MANAGED_SSE_ENABLED.awsName(), "false");
+        }
+        return rest;
     }
 
     private static boolean differsByRedrivePolicy(Reply reply) {

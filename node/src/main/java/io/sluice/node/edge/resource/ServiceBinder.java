@@ -12,6 +12,7 @@ import io.sluice.node.edge.call.EventCalls;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.LeaderAddresses;
 import io.sluice.node.edge.call.UnaryCalls;
+import io.sluice.node.edge.protection.Protections;
 import io.sluice.node.model.ResourceKind;
 import java.util.function.ToLongFunction;
 
@@ -24,6 +25,7 @@ public final class ServiceBinder {
     private final AuditLog.Gate audit;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
+    private final Protections protections;
 
     public ServiceBinder(
             ServiceDescriptor descriptor,
@@ -32,7 +34,8 @@ public final class ServiceBinder {
             Authenticator callers,
             AuditLog.Gate audit,
             CallDeadlines times,
-            LeaderAddresses leaders) {
+            LeaderAddresses leaders,
+            Protections protections) {
         this.service = ServerServiceDefinition.builder(descriptor);
         this.kind = kind;
         this.region = region;
@@ -40,6 +43,7 @@ public final class ServiceBinder {
         this.audit = audit;
         this.times = times;
         this.leaders = leaders;
+        this.protections = protections;
     }
 
     public <Q, R> void unary(MethodDescriptor<Q, R> method, UnaryCalls.Operation<Q, R> operation) {
@@ -52,7 +56,13 @@ public final class ServiceBinder {
         Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
         service.addMethod(
                 method,
-                new UnaryCalls<>(callers, audit, action, deadlineNanos, leaders, new RegionHint<>(operation, region)));
+                new UnaryCalls<>(
+                        callers,
+                        audit,
+                        action,
+                        deadlineNanos,
+                        leaders,
+                        protections.guard(new RegionHint<>(operation, region))));
     }
 
     /** Binds a method with one request and many responses. */

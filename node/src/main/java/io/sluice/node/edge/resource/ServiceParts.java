@@ -11,6 +11,7 @@ import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.edge.encryption.PayloadCipher;
+import io.sluice.node.edge.protection.Protections;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import java.util.Optional;
@@ -41,7 +42,8 @@ public record ServiceParts(
                 callers,
                 audit,
                 times,
-                tablet -> router.leaderOf(tablet).map(grpcAddresses));
+                tablet -> router.leaderOf(tablet).map(grpcAddresses),
+                new Protections(cipher));
     }
 
     public ResourceAuthorizer authorizer(PolicyCache.Source policies) {
@@ -56,6 +58,7 @@ public record ServiceParts(
                 action,
                 request -> times.deadlineNanos(),
                 tablet -> Optional.empty(),
-                (call, request) -> CompletableFuture.completedFuture(operation.apply(call, request)));
+                new Protections(cipher)
+                        .guard((call, request) -> CompletableFuture.completedFuture(operation.apply(call, request))));
     }
 }

@@ -28,13 +28,20 @@ final class QueueAttributes {
     static Optional<String> firstDifference(SortedMap<String, String> stored, SortedMap<String, String> given) {
         for (Map.Entry<String, String> one : given.entrySet()) {
             String value = QueueAttribute.named(one.getKey())
-                    .map(attribute -> attribute.in(stored))
+                    .map(attribute -> compared(attribute, stored))
                     .orElseGet(() -> stored.getOrDefault(one.getKey(), ""));
             if (!value.equals(one.getValue())) {
                 return Optional.of(one.getKey());
             }
         }
         return Optional.empty();
+    }
+
+    /** Replicas of all releases must agree, and earlier ones took encryption for the default. */
+    private static String compared(QueueAttribute attribute, SortedMap<String, String> stored) {
+        return attribute == QueueAttribute.SQS_MANAGED_SSE_ENABLED
+                ? stored.getOrDefault(attribute.awsName(), "true")
+                : attribute.in(stored);
     }
 
     /** The first given attribute that must be a number and is not a valid one. */

@@ -1,9 +1,11 @@
 package io.sluice.node.edge.queue;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.api.v1.CreateQueueRequest;
+import io.sluice.api.v1.GetQueueAttributesRequest;
 import io.sluice.api.v1.PurgeQueueRequest;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.api.v1.TagQueueRequest;
@@ -84,6 +86,24 @@ final class EnforcedPolicyTest {
 
             assertThatThrownBy(() -> api.create("other", BY_NETWORK)).hasMessageContaining("aws:SourceVpc");
             assertThatThrownBy(() -> api.queues.setQueueAttributes(set)).hasMessageContaining("aws:SourceVpc");
+        }
+    }
+
+    @Test
+    void aQueueClaimsNoEncryptionAndCanBeCreatedAgainAsItIsShown() {
+        try (QueueApi api = new QueueApi(SHOP)) {
+            api.create("jobs");
+            Map<String, String> shown = api.queues
+                    .getQueueAttributes(GetQueueAttributesRequest.newBuilder()
+                            .setQueueUrl("jobs")
+                            .addAttributeNames("SqsManagedSseEnabled")
+                            .build())
+                    .getAttributesMap();
+
+            assertThat(shown).containsEntry("SqsManagedSseEnabled", "false");
+            api.create("jobs", shown);
+            assertThatThrownBy(() -> api.create("other", Map.of("SqsManagedSseEnabled", "true")))
+                    .hasMessageContaining("sluice encryption activate");
         }
     }
 

@@ -241,7 +241,7 @@ final class LifecycleTest {
                         Map.entry("MessageRetentionPeriod", "345600"),
                         Map.entry("ReceiveMessageWaitTimeSeconds", "0"),
                         Map.entry("VisibilityTimeout", "40"),
-                        Map.entry("SqsManagedSseEnabled", "true"),
+                        Map.entry("SqsManagedSseEnabled", "false"),
                         Map.entry("QueueArn", "arn:aws:sqs:us-east-1:000000000000:jobs"),
                         Map.entry("CreatedTimestamp", "1700000000"),
                         Map.entry("LastModifiedTimestamp", "1700000005"),

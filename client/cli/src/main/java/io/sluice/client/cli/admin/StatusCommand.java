@@ -25,8 +25,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Shows the nodes, and the leader of each tablet and the lag of its replicas.")
 public final class StatusCommand implements Callable<Integer> {
-    private static final String WITHOUT_EFFECT =
-            "\nStored without effect: AWS's encryption settings, data protection policies, MonthlySpendLimit.";
 
     private static final long CLOCK_MILLIS_SHOWN = 500;
 
@@ -73,8 +71,7 @@ public final class StatusCommand implements Callable<Integer> {
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + unfitNodes(nodes)
                             + freeSpace(nodes) + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets)
                             + paused + sealing + "\n\n"
-                            + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
-                            + WITHOUT_EFFECT);
+                            + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys));
             boolean healthy = readiness.ready() && unfitNodes(nodes).isEmpty() && sealing.isEmpty();
             return check && !healthy ? ExitCode.CONDITION : ExitCode.OK;
         });

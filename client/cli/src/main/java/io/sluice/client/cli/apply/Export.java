@@ -33,7 +33,7 @@ record Export(SluiceClient client, Omissions omissions) {
             "MessageRetentionPeriod=345600",
             "ReceiveMessageWaitTimeSeconds=0",
             "VisibilityTimeout=30",
-            "SqsManagedSseEnabled=true",
+            "SqsManagedSseEnabled=false",
             "KmsDataKeyReusePeriodSeconds=300",
             "ContentBasedDeduplication=false",
             "DeduplicationScope=queue",

@@ -141,7 +141,7 @@ public final class ReadOperations {
                 .thenCompose(done -> pages.stream().anyMatch(page -> lacksChildren(page, map))
                         ? routing.maps().settle(map.stream())
                         : CompletableFuture.completedFuture(map))
-                .thenApply(newest -> respond(filler.reached(), newest));
+                .thenApply(newest -> respond(call, filler.reached(), newest));
     }
 
     /** Reads this node's replica, and asks the leader only if that has nothing. */
@@ -153,15 +153,18 @@ public final class ReadOperations {
         return page.hasEnded() && map.children(page.shard()).isEmpty();
     }
 
-    private GetRecordsResponse respond(List<RecordPage> pages, ShardMap map) {
-        GetRecordsResponse.Builder response = finish(pages.get(0), map);
-        pages.stream().skip(1).forEach(page -> response.addMoreShards(finish(page, map)));
+    private GetRecordsResponse respond(ApiCall call, List<RecordPage> pages, ShardMap map) {
+        // Only for tests that were written for AWS. The node's own reads are trusted too, but count as calls of gRPC.
+        boolean imitatesKms = call.caller().identity().trusted() && !call.isGrpc();
+        GetRecordsResponse.Builder response = finish(pages.get(0), map, imitatesKms);
+        pages.stream().skip(1).forEach(page -> response.addMoreShards(finish(page, map, imitatesKms)));
         return response.build();
     }
 
-    private GetRecordsResponse.Builder finish(RecordPage page, ShardMap map) {
+    private GetRecordsResponse.Builder finish(RecordPage page, ShardMap map, boolean imitatesKms) {
         meters.readRecords().increment(page.count());
         meters.readLag().record(page.ageMillis(), TimeUnit.MILLISECONDS);
-        return page.finish(page.hasEnded() ? map.children(page.shard()) : List.of(), clockMillis.getAsLong());
+        return page.finish(
+                page.hasEnded() ? map.children(page.shard()) : List.of(), clockMillis.getAsLong(), imitatesKms);
     }
 }

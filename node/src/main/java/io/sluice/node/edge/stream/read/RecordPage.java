@@ -13,10 +13,12 @@ import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.model.CipherFrames;
 import io.sluice.node.model.Epochs;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -30,6 +32,10 @@ public final class RecordPage {
     private final boolean packed;
     private final PayloadCipher cipher;
     private final List<JournalBatch> batches = new ArrayList<>();
+
+    /** The positions in {@link #batches} of those that were stored encrypted. */
+    private final BitSet encrypted = new BitSet();
+
     private int room;
     private long next;
     private int count;
@@ -100,6 +106,7 @@ public final class RecordPage {
                         + ": " + e.reason());
                 break;
             }
+            encrypted.set(batches.size(), CipherFrames.isEncrypted(stored.records()));
             batches.add(batch);
             next = batch.next();
             count += batch.count();
@@ -172,18 +179,27 @@ public final class RecordPage {
         return start.at(next, nowMillis);
     }
 
-    /** A response has either the children of an ended shard or the next iterator. */
-    GetRecordsResponse.Builder finish(List<ChildShard> children, long nowMillis) {
+    /**
+     * A response has either the children of an ended shard or the next iterator.
+     *
+     * @param imitatesKms whether a record that was stored in the clear may show the encryption of its stream
+     */
+    GetRecordsResponse.Builder finish(List<ChildShard> children, long nowMillis, boolean imitatesKms) {
         GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
         LongFunction<ByteString> sequence = SequenceNumber.writer(start.id(), start.shard(), epochs);
-        for (JournalBatch batch : batches) {
+        for (int i = 0; i < batches.size(); i++) {
+            JournalBatch batch = batches.get(i);
             if (packed) {
                 response.addBatches(RecordBatch.newBuilder()
                         .setFirstSequenceNumberBytes(sequence.apply(batch.first()))
                         .setApproximateArrivalTimestamp(batch.millis())
                         .setRecords(BytesCodec.wrap(batch.records())));
             } else {
-                unpack(batch, sequence, response);
+                unpack(
+                        batch,
+                        imitatesKms || encrypted.get(i) ? encryption.apply(batch.millis()) : "",
+                        sequence,
+                        response);
             }
         }
         return response.setMillisBehindLatest(unread == 0 ? 0 : ageMillis)
@@ -192,10 +208,14 @@ public final class RecordPage {
                 .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "");
     }
 
-    private void unpack(JournalBatch batch, LongFunction<ByteString> sequence, GetRecordsResponse.Builder response) {
+    private static void unpack(
+            JournalBatch batch,
+            String encryptionType,
+            LongFunction<ByteString> sequence,
+            GetRecordsResponse.Builder response) {
         ShardRecord.Builder unpacked = ShardRecord.newBuilder()
                 .setApproximateArrivalTimestamp(batch.millis())
-                .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption.apply(batch.millis())));
+                .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryptionType));
         long number = batch.first();
         for (StoredRecord record : StoredBatches.decode(batch.records())) {
             response.addRecords(unpacked.setSequenceNumberBytes(sequence.apply(number++))

@@ -81,12 +81,21 @@ final class RecordPageTest {
                 new JournalBatch(first, count, first, new Bytes(batch.build().toByteArray())));
     }
 
+    @Test
+    void aRecordThatIsStoredInTheClearClaimsNoEncryption() {
+        store(3);
+
+        assertThat(read(1, 10, 1 << 20, false).getRecordsList())
+                .isNotEmpty()
+                .allMatch(record -> record.getEncryptionType().isEmpty());
+    }
+
     /** A replica answers with two batches at a time. */
     private GetRecordsResponse read(long from, int limit, int bytesMax, boolean packed) {
         RecordPage page = new RecordPage(
                 new ShardIterator(NAME, STREAM, 2, from, 0, 0),
                 limit,
-                millis -> "",
+                millis -> "KMS",
                 Epochs.NONE,
                 packed,
                 new PayloadCipher());
@@ -98,7 +107,7 @@ final class RecordPageTest {
                     .toList();
             more = page.add(new StreamReply.Batches(read, records.size() + 1L, 1_000, false), bytesMax);
         }
-        return page.finish(List.of(), 1_000).build();
+        return page.finish(List.of(), 1_000, false).build();
     }
 
     /** As the API describes it. */
