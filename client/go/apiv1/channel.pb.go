@@ -31,7 +31,7 @@ type CreateChannelRequest struct {
 	StreamConfigurationList []*ChannelStream `protobuf:"bytes,3,rep,name=stream_configuration_list,json=streamConfigurationList,proto3" json:"stream_configuration_list,omitempty"`
 	// The bucket.
 	S3DestinationConfiguration *ChannelDestination `protobuf:"bytes,4,opt,name=s3_destination_configuration,json=s3DestinationConfiguration,proto3" json:"s3_destination_configuration,omitempty"`
-	// Only stored.
+	// Refused with access keys; only stored in development mode.
 	EncryptionConfiguration *ChannelEncryption `protobuf:"bytes,5,opt,name=encryption_configuration,json=encryptionConfiguration,proto3" json:"encryption_configuration,omitempty"`
 	// At most 50.
 	Tags map[string]string `protobuf:"bytes,6,rep,name=tags,proto3" json:"tags,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -517,7 +517,7 @@ type ChannelDeadLetters struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A bucket that the operator has configured.
 	BucketArn string `protobuf:"bytes,1,opt,name=bucket_arn,json=bucketArn,proto3" json:"bucket_arn,omitempty"`
-	// Only stored.
+	// With access keys, it must be the caller's account.
 	ExpectedBucketOwner string `protobuf:"bytes,2,opt,name=expected_bucket_owner,json=expectedBucketOwner,proto3" json:"expected_bucket_owner,omitempty"`
 	// What their keys begin with.
 	ErrorOutputPrefix string `protobuf:"bytes,3,opt,name=error_output_prefix,json=errorOutputPrefix,proto3" json:"error_output_prefix,omitempty"`
@@ -581,7 +581,7 @@ type ChannelStorage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A bucket that the operator has configured.
 	BucketArn string `protobuf:"bytes,1,opt,name=bucket_arn,json=bucketArn,proto3" json:"bucket_arn,omitempty"`
-	// Only stored.
+	// With access keys, it must be the caller's account.
 	ExpectedBucketOwner string `protobuf:"bytes,2,opt,name=expected_bucket_owner,json=expectedBucketOwner,proto3" json:"expected_bucket_owner,omitempty"`
 	// A unique suffix is added before the extension.
 	OutputKeyTemplate string `protobuf:"bytes,3,opt,name=output_key_template,json=outputKeyTemplate,proto3" json:"output_key_template,omitempty"`

@@ -31,7 +31,7 @@ type CreateDeliveryStreamRequest struct {
 	DirectPutSourceConfiguration *DirectPutSource `protobuf:"bytes,3,opt,name=direct_put_source_configuration,json=directPutSourceConfiguration,proto3" json:"direct_put_source_configuration,omitempty"`
 	// For KinesisStreamAsSource.
 	KinesisStreamSourceConfiguration *KinesisStreamSource `protobuf:"bytes,4,opt,name=kinesis_stream_source_configuration,json=kinesisStreamSourceConfiguration,proto3" json:"kinesis_stream_source_configuration,omitempty"`
-	// Only stored.
+	// With access keys, refused unless the cluster encrypts at rest.
 	DeliveryStreamEncryptionConfigurationInput *DeliveryStreamEncryption `protobuf:"bytes,5,opt,name=delivery_stream_encryption_configuration_input,json=deliveryStreamEncryptionConfigurationInput,proto3" json:"delivery_stream_encryption_configuration_input,omitempty"`
 	// The same as `extended_s3_destination_configuration`. Exactly one destination is set.
 	S3DestinationConfiguration *BucketDestination `protobuf:"bytes,6,opt,name=s3_destination_configuration,json=s3DestinationConfiguration,proto3" json:"s3_destination_configuration,omitempty"`
@@ -321,7 +321,7 @@ func (x *KinesisStreamSource) GetDeliveryStartTimestamp() int64 {
 	return 0
 }
 
-// Has no effect.
+// Only the cluster's own key encrypts.
 type DeliveryStreamEncryption struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// For CUSTOMER_MANAGED_CMK.
@@ -504,7 +504,7 @@ type DeliveryStreamDescription struct {
 	DeliveryStreamArn string `protobuf:"bytes,2,opt,name=delivery_stream_arn,json=deliveryStreamArn,proto3" json:"delivery_stream_arn,omitempty"`
 	// Always ACTIVE.
 	DeliveryStreamStatus string `protobuf:"bytes,3,opt,name=delivery_stream_status,json=deliveryStreamStatus,proto3" json:"delivery_stream_status,omitempty"`
-	// Only stored.
+	// With access keys, disabled unless the cluster encrypts at rest.
 	DeliveryStreamEncryptionConfiguration *DeliveryStreamEncryption `protobuf:"bytes,4,opt,name=delivery_stream_encryption_configuration,json=deliveryStreamEncryptionConfiguration,proto3" json:"delivery_stream_encryption_configuration,omitempty"`
 	// DirectPut or KinesisStreamAsSource.
 	DeliveryStreamType string `protobuf:"bytes,5,opt,name=delivery_stream_type,json=deliveryStreamType,proto3" json:"delivery_stream_type,omitempty"`

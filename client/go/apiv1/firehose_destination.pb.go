@@ -36,7 +36,7 @@ type BucketDestination struct {
 	BufferingHints *BufferingHints `protobuf:"bytes,5,opt,name=buffering_hints,json=bufferingHints,proto3" json:"buffering_hints,omitempty"`
 	// UNCOMPRESSED (the default) or GZIP.
 	CompressionFormat *string `protobuf:"bytes,6,opt,name=compression_format,json=compressionFormat,proto3,oneof" json:"compression_format,omitempty"`
-	// Only stored.
+	// With access keys, a key of KMS is refused.
 	EncryptionConfiguration *BucketEncryption `protobuf:"bytes,7,opt,name=encryption_configuration,json=encryptionConfiguration,proto3" json:"encryption_configuration,omitempty"`
 	// Only stored.
 	CloudWatchLoggingOptions *CloudWatchOptions `protobuf:"bytes,8,opt,name=cloud_watch_logging_options,json=cloudWatchLoggingOptions,proto3" json:"cloud_watch_logging_options,omitempty"`

@@ -43,7 +43,7 @@ type CreateTableRequest struct {
 	RequestId string `protobuf:"bytes,9,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// With the hash key of the table.
 	LocalSecondaryIndexes []*TableIndex `protobuf:"bytes,10,rep,name=local_secondary_indexes,json=localSecondaryIndexes,proto3" json:"local_secondary_indexes,omitempty"`
-	// Shown again, and has no effect.
+	// Refused with access keys; only stored in development mode.
 	SseSpecification *TableEncryption `protobuf:"bytes,11,opt,name=sse_specification,json=sseSpecification,proto3" json:"sse_specification,omitempty"`
 	// Shown again, and has no effect.
 	TableClass string `protobuf:"bytes,12,opt,name=table_class,json=tableClass,proto3" json:"table_class,omitempty"`
@@ -329,7 +329,7 @@ type UpdateTableRequest struct {
 	BillingMode string `protobuf:"bytes,6,opt,name=billing_mode,json=billingMode,proto3" json:"billing_mode,omitempty"`
 	// Shown again, and has no effect.
 	ProvisionedThroughput *TableThroughput `protobuf:"bytes,7,opt,name=provisioned_throughput,json=provisionedThroughput,proto3" json:"provisioned_throughput,omitempty"`
-	// Shown again, and has no effect.
+	// Refused with access keys; only stored in development mode.
 	SseSpecification *TableEncryption `protobuf:"bytes,8,opt,name=sse_specification,json=sseSpecification,proto3" json:"sse_specification,omitempty"`
 	// Shown again, and has no effect.
 	TableClass string `protobuf:"bytes,9,opt,name=table_class,json=tableClass,proto3" json:"table_class,omitempty"`

@@ -1119,7 +1119,7 @@ func (x *TableDescription) GetTableClassSummary() *TableClass {
 // A wish for point-in-time recovery.
 type TableRecovery struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Shown again, and has no effect.
+	// Refused with access keys; only stored in development mode.
 	PointInTimeRecoveryEnabled bool `protobuf:"varint,1,opt,name=point_in_time_recovery_enabled,json=pointInTimeRecoveryEnabled,proto3" json:"point_in_time_recovery_enabled,omitempty"`
 	// Shown again, and has no effect.
 	RecoveryPeriodInDays *int32 `protobuf:"varint,2,opt,name=recovery_period_in_days,json=recoveryPeriodInDays,proto3,oneof" json:"recovery_period_in_days,omitempty"`

@@ -131,7 +131,7 @@ type StreamServiceClient interface {
 	EnableEnhancedMonitoring(ctx context.Context, in *EnableEnhancedMonitoringRequest, opts ...grpc.CallOption) (*EnableEnhancedMonitoringResponse, error)
 	// Removes stored names of metrics.
 	DisableEnhancedMonitoring(ctx context.Context, in *DisableEnhancedMonitoringRequest, opts ...grpc.CallOption) (*DisableEnhancedMonitoringResponse, error)
-	// Stores and shows a key id. It encrypts nothing; the cluster's encryption at rest applies either way.
+	// Stores and shows a key id. With access keys it is refused unless the cluster encrypts at rest.
 	StartStreamEncryption(ctx context.Context, in *StartStreamEncryptionRequest, opts ...grpc.CallOption) (*StartStreamEncryptionResponse, error)
 	// Removes the key id that StartStreamEncryption stored.
 	StopStreamEncryption(ctx context.Context, in *StopStreamEncryptionRequest, opts ...grpc.CallOption) (*StopStreamEncryptionResponse, error)
@@ -672,7 +672,7 @@ type StreamServiceServer interface {
 	EnableEnhancedMonitoring(context.Context, *EnableEnhancedMonitoringRequest) (*EnableEnhancedMonitoringResponse, error)
 	// Removes stored names of metrics.
 	DisableEnhancedMonitoring(context.Context, *DisableEnhancedMonitoringRequest) (*DisableEnhancedMonitoringResponse, error)
-	// Stores and shows a key id. It encrypts nothing; the cluster's encryption at rest applies either way.
+	// Stores and shows a key id. With access keys it is refused unless the cluster encrypts at rest.
 	StartStreamEncryption(context.Context, *StartStreamEncryptionRequest) (*StartStreamEncryptionResponse, error)
 	// Removes the key id that StartStreamEncryption stored.
 	StopStreamEncryption(context.Context, *StopStreamEncryptionRequest) (*StopStreamEncryptionResponse, error)

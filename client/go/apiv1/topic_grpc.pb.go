@@ -110,7 +110,7 @@ type TopicServiceClient interface {
 	AddPermission(ctx context.Context, in *AddTopicPermissionRequest, opts ...grpc.CallOption) (*AddTopicPermissionResponse, error)
 	// Removes a statement from a topic's policy.
 	RemovePermission(ctx context.Context, in *RemoveTopicPermissionRequest, opts ...grpc.CallOption) (*RemoveTopicPermissionResponse, error)
-	// Stores a data protection policy, which has no effect.
+	// Refused with access keys. Development mode stores the data protection policy, which has no effect.
 	PutDataProtectionPolicy(ctx context.Context, in *PutDataProtectionPolicyRequest, opts ...grpc.CallOption) (*PutDataProtectionPolicyResponse, error)
 	// Shows the data protection policy.
 	GetDataProtectionPolicy(ctx context.Context, in *GetDataProtectionPolicyRequest, opts ...grpc.CallOption) (*GetDataProtectionPolicyResponse, error)
@@ -667,7 +667,7 @@ type TopicServiceServer interface {
 	AddPermission(context.Context, *AddTopicPermissionRequest) (*AddTopicPermissionResponse, error)
 	// Removes a statement from a topic's policy.
 	RemovePermission(context.Context, *RemoveTopicPermissionRequest) (*RemoveTopicPermissionResponse, error)
-	// Stores a data protection policy, which has no effect.
+	// Refused with access keys. Development mode stores the data protection policy, which has no effect.
 	PutDataProtectionPolicy(context.Context, *PutDataProtectionPolicyRequest) (*PutDataProtectionPolicyResponse, error)
 	// Shows the data protection policy.
 	GetDataProtectionPolicy(context.Context, *GetDataProtectionPolicyRequest) (*GetDataProtectionPolicyResponse, error)
