@@ -21,6 +21,8 @@ public sealed interface TopicQuery extends Query {
 
         R getSubscription(GetSubscription query, T context);
 
+        R findSubscription(FindSubscription query, T context);
+
         R listSubscriptions(ListSubscriptions query, T context);
 
         R undelivered(Undelivered query, T context);
@@ -55,6 +57,19 @@ public sealed interface TopicQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.getSubscription(this, context);
+        }
+    }
+
+    /** Replies with {@link TopicReply.Subscriptions}, which has the subscription of an endpoint if there is one. */
+    record FindSubscription(ResourceId topic, String protocol, String endpoint) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.findSubscription(this, context);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.SEALED_SECRETS;
         }
     }
 

@@ -48,6 +48,7 @@ final class OldTopics {
             new TopicQuery.ListSubscriptions(TOPIC, 0, 100),
             new TopicQuery.Undelivered(TOPIC, 0),
             new TopicQuery.FormerVersions(TOPIC, 0, 0, 100),
+            new TopicQuery.FindSubscription(TOPIC, "sqs", "e1"),
             new TopicQuery.Archived(TOPIC, 0),
             new TopicQuery.DueDeliveries(TOPIC, FIRST_SUBSCRIPTION, List.of(), 100),
             new TopicQuery.ListAttempts(TOPIC, FIRST_SUBSCRIPTION, 0),

@@ -10,9 +10,10 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
-import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
+import io.sluice.node.edge.topic.settings.SubscriptionView;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
@@ -30,6 +31,7 @@ final class SubscriptionListings {
     private static final Pattern POSITION = Pattern.compile("([\\w.-]+) ([0-9]{1,18})");
 
     private final TopicRouting routing;
+    private final SecretSeal seal;
 
     private record Position(String topic, long after) {
         static Position of(String token) {
@@ -42,7 +44,8 @@ final class SubscriptionListings {
         }
     }
 
-    SubscriptionListings(TopicRouting routing) {
+    SubscriptionListings(TopicRouting routing, SecretSeal seal) {
+        this.seal = seal;
         this.routing = routing;
     }
 
@@ -101,9 +104,9 @@ final class SubscriptionListings {
             moveTo(topic.name());
             Query query =
                     new TopicQuery.ListSubscriptions(topic.id(), last.after(), TopicRouting.PAGE_MAX - found.size());
-            return routing.query(call, topic.tablet(), query).thenAccept(reply -> {
+            return routing.query(call, topic.tablet(), query).thenAcceptBoth(view(topic), (reply, view) -> {
                 if (reply instanceof TopicReply.Subscriptions listed) {
-                    listed.subscriptions().forEach(subscription -> append(topic, subscription));
+                    listed.subscriptions().forEach(subscription -> append(topic, subscription, view));
                     full = listed.more();
                 }
             });
@@ -113,10 +116,11 @@ final class SubscriptionListings {
         CompletableFuture<ListSubscriptionsResponse> endWithForeign(String after) {
             return new ForeignSubscriptions(routing, call)
                     .list(after, TopicRouting.PAGE_MAX - found.size())
-                    .thenApply(foreign -> {
-                        foreign.subscriptions().forEach(one -> append(one.topic(), one.subscription()));
-                        return response(foreign.nextToken());
-                    });
+                    .thenCompose(foreign -> Futures.inOrder(
+                                    foreign.subscriptions(),
+                                    one -> view(one.topic())
+                                            .thenAccept(view -> append(one.topic(), one.subscription(), view)))
+                            .thenApply(done -> response(foreign.nextToken())));
         }
 
         ListSubscriptionsResponse response(String token) {
@@ -136,7 +140,11 @@ final class SubscriptionListings {
             }
         }
 
-        private void append(LocatedResource topic, SubscriptionVersion subscription) {
+        private CompletableFuture<SubscriptionView> view(LocatedResource topic) {
+            return routing.mayReadSecrets(call, topic.name()).thenApply(may -> new SubscriptionView(call, seal, may));
+        }
+
+        private void append(LocatedResource topic, SubscriptionVersion subscription, SubscriptionView view) {
             last = new Position(last.topic(), subscription.id());
             found.add(SubscriptionSummary.newBuilder()
                     .setSubscriptionArn(
@@ -146,7 +154,7 @@ final class SubscriptionListings {
                     .setTopicArn(routing.arns().of(topic.name()))
                     .setOwner(subscription.subscriber().owner())
                     .setProtocol(subscription.subscriber().protocol())
-                    .setEndpoint(SubscriptionEndpoints.shown(call, subscription))
+                    .setEndpoint(view.endpoint(subscription))
                     .build());
         }
     }

@@ -23,12 +23,16 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
+import io.sluice.node.edge.keys.UrlSecrets;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.topic.settings.PlatformArn;
 import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
+import io.sluice.node.edge.topic.settings.SubscriptionView;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
@@ -53,7 +57,11 @@ import java.util.function.LongSupplier;
 
 /** Makes, confirms, shows, changes and ends subscriptions. */
 record SubscriptionOperations(
-        TopicRouting routing, SubscriptionEndpoints endpoints, LongSupplier clockMillis, boolean showAddedAttributes) {
+        TopicRouting routing,
+        SubscriptionEndpoints endpoints,
+        SecretSeal seal,
+        LongSupplier clockMillis,
+        boolean showAddedAttributes) {
     private static final int UNCHECKED_CHARS_MAX = 8_192;
 
     CompletableFuture<SubscribeResponse> subscribe(ApiCall call, SubscribeRequest request) {
@@ -75,6 +83,9 @@ record SubscriptionOperations(
     private CompletableFuture<String> subscribeTo(ApiCall call, LocatedResource topic, SubscribeRequest request) {
         Subscriber subscriber = endpoints.subscriber(call, request, topic.isFifo());
         TopicErrors.require(
+                !UrlSecrets.hasMask(subscriber.endpoint()),
+                "Endpoint Reason: it has " + UrlSecrets.MASK + " in place of a secret, as listings show it");
+        TopicErrors.require(
                 !subscriber.protocol().equals(Subscriber.FIREHOSE)
                         || routing.format(TabletId.CATALOG) >= Format.PIPE_RESOURCES,
                 "Protocol Reason: firehose needs all nodes upgraded, and `sluice cluster finalize`");
@@ -93,17 +104,36 @@ record SubscriptionOperations(
                 .thenCompose(exists -> requireDirectPuts(call, topic.name(), subscriber))
                 .thenCompose(exists ->
                         new SubscriptionTargets(routing).authorize(call, topic.name(), subscriber, attributes))
-                .thenCompose(allowed -> routing.change(
+                .thenCompose(allowed -> stored(call, topic, subscriber))
+                .thenCompose(stored -> routing.change(
                         call,
                         topic,
                         request.getRequestId(),
                         ApiOperation.SUBSCRIBE,
-                        new TopicCommand.Subscribe(topic.id(), subscriber, attributes)))
+                        new TopicCommand.Subscribe(topic.id(), stored, attributes)))
                 .thenApply(reply -> ((TopicReply.Subscribed) reply).subscription())
                 .thenCompose(made -> noteIfForeign(call, topic.name(), made))
                 .thenApply(made -> made.isConfirmed() || request.getReturnSubscriptionArn()
                         ? TopicArns.ofSubscription(routing.arns().of(topic.name()), made)
                         : "pending confirmation");
+    }
+
+    /**
+     * Seals the secrets. The rules know a repeated Subscribe by its stored endpoint, so a URL that was subscribed
+     * before secrets were sealed stays as it is.
+     */
+    private CompletableFuture<Subscriber> stored(ApiCall call, LocatedResource topic, Subscriber given) {
+        StoredSecrets secrets = new StoredSecrets(seal, given.owner());
+        int format = routing.format(topic.tablet());
+        String secret = given.needsConfirmation() ? secrets.store(given.secret(), format) : given.secret();
+        String endpoint = given.isHttp() ? secrets.storeUrl(given.endpoint(), format) : given.endpoint();
+        if (endpoint.equals(given.endpoint())) {
+            return CompletableFuture.completedFuture(given.with(endpoint, secret));
+        }
+        var inTheClear = new TopicQuery.FindSubscription(topic.id(), given.protocol(), given.endpoint());
+        return routing.query(call, topic.tablet(), inTheClear)
+                .thenApply(reply -> TopicErrors.expect(TopicReply.Subscriptions.class, reply))
+                .thenApply(found -> given.with(found.subscriptions().isEmpty() ? endpoint : given.endpoint(), secret));
     }
 
     /** Like a queue, a delivery stream may be created after its subscription. */
@@ -171,7 +201,8 @@ record SubscriptionOperations(
                     if (!(reply instanceof TopicReply.SubscriptionStatus status)
                             || !MessageDigest.isEqual(
                                     HexFormat.of()
-                                            .parseHex(new SubscriptionSecrets(status.subscription()).token(token)),
+                                            .parseHex(secretsOf(status.subscription())
+                                                    .token(token)),
                                     HexFormat.of().parseHex(given))) {
                         throw TopicErrors.invalid("Token");
                     }
@@ -193,6 +224,10 @@ record SubscriptionOperations(
                                             TopicArns.ofSubscription(arns.of(status.topic()), status.subscription()))
                                     .build());
                 });
+    }
+
+    private SubscriptionSecrets secretsOf(SubscriptionVersion subscription) {
+        return SubscriptionSecrets.of(subscription.subscriber(), seal).orElseThrow(StoredSecrets::unreadable);
     }
 
     CompletableFuture<UnsubscribeResponse> unsubscribe(ApiCall call, UnsubscribeRequest request) {
@@ -235,9 +270,14 @@ record SubscriptionOperations(
 
     CompletableFuture<GetSubscriptionAttributesResponse> get(ApiCall call, GetSubscriptionAttributesRequest request) {
         return routing.subscription(call, request.getSubscriptionArn())
-                .thenApply(found -> GetSubscriptionAttributesResponse.newBuilder()
-                        .putAllAttributes(
-                                attributes(found).show(call, found.status(), showAddedAttributes || call.isGrpc()))
+                .thenCompose(found -> routing.mayReadSecrets(call, found.topic().name())
+                        .thenApply(may -> attributes(found)
+                                .show(
+                                        new SubscriptionView(call, seal, may),
+                                        found.status(),
+                                        showAddedAttributes || call.isGrpc())))
+                .thenApply(shown -> GetSubscriptionAttributesResponse.newBuilder()
+                        .putAllAttributes(shown)
                         .build());
     }
 

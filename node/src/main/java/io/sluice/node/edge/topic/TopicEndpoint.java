@@ -37,9 +37,10 @@ public final class TopicEndpoint implements ServiceEndpoint {
         SubscriptionOperations subscriptions = new SubscriptionOperations(
                 routing,
                 new SubscriptionEndpoints(routing.arns(), endpoints),
+                seal,
                 parts.clockMillis(),
                 showAddedAttributes);
-        SubscriptionListings listings = new SubscriptionListings(routing);
+        SubscriptionListings listings = new SubscriptionListings(routing, seal);
         PublishOperations publishing = new PublishOperations(routing, direct, new Publications(parts.cipher()));
         TopicPolicyOperations policies = new TopicPolicyOperations(routing);
         AttemptOperations deliveries = new AttemptOperations(routing, parts.cipher());

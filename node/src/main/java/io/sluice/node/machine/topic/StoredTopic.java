@@ -153,6 +153,10 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
         return new Keys.InResource(id, number);
     }
 
+    Keys.TextIn endpointKey(String protocol, String endpoint) {
+        return key(protocol + " " + endpoint);
+    }
+
     Keys.TextIn key(String text) {
         return new Keys.TextIn(id, text);
     }

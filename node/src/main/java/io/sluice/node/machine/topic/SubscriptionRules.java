@@ -244,7 +244,7 @@ final class SubscriptionRules {
     }
 
     private Keys.TextIn endpointKey(Subscriber subscriber) {
-        return topic.key(subscriber.protocol() + " " + subscriber.endpoint());
+        return topic.endpointKey(subscriber.protocol(), subscriber.endpoint());
     }
 
     private static int filters(SubscriptionVersion version) {

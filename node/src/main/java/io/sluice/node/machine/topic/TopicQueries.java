@@ -54,6 +54,21 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
     }
 
     @Override
+    public Reply findSubscription(TopicQuery.FindSubscription query, ReadContext context) {
+        View view = context.view();
+        return StoredTopic.with(
+                view,
+                query.topic(),
+                topic -> new TopicReply.Subscriptions(
+                        view
+                                .get(TopicTables.ENDPOINTS, topic.endpointKey(query.protocol(), query.endpoint()))
+                                .flatMap(row -> topic.subscription(view, row.number()))
+                                .stream()
+                                .toList(),
+                        false));
+    }
+
+    @Override
     public Reply listSubscriptions(TopicQuery.ListSubscriptions query, ReadContext context) {
         return StoredTopic.with(context.view(), query.topic(), topic -> {
             List<SubscriptionVersion> found = new ArrayList<>();

@@ -6,14 +6,18 @@ package io.sluice.node.model.topic;
  * @param owner the subscribing account
  * @param principal ARN of the caller that subscribed
  * @param protocol as SNS names it, or kinesis
- * @param endpoint an ARN, a URL, an email address or a phone number
- * @param secret random text from which the ARN, the tokens and the signing key are derived
+ * @param endpoint an ARN, a URL, an email address or a phone number; a URL with secrets may be sealed
+ * @param secret random text from which the ARN, the tokens and the signing key are derived; may be sealed
  */
 public record Subscriber(String owner, String principal, String protocol, String endpoint, String secret) {
 
     public static final String QUEUE = "sqs";
     public static final String STREAM = "kinesis";
     public static final String FIREHOSE = "firehose";
+
+    public Subscriber with(String otherEndpoint, String otherSecret) {
+        return new Subscriber(owner, principal, protocol, otherEndpoint, otherSecret);
+    }
 
     /** Whether messages leave the cluster. */
     public boolean isOutside() {

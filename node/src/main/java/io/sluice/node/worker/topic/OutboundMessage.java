@@ -1,6 +1,7 @@
 package io.sluice.node.worker.topic;
 
 import com.google.protobuf.ByteString;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
@@ -67,7 +68,9 @@ record OutboundMessage(
             JournalBatch stored) {
         String type = subscribing ? "SubscriptionConfirmation" : "UnsubscribeConfirmation";
         String id = topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first());
-        String token = new SubscriptionSecrets(subscription)
+        String token = SubscriptionSecrets.of(
+                        subscription.subscriber(), topic.parts().seal())
+                .orElseThrow(StoredSecrets::unreadable)
                 .token(new SubscriptionSecrets.Token(tablet, topic.id(), subscription.id(), stored.millis()));
         String url =
                 topic.url(subscription, "/?Action=ConfirmSubscription&TopicArn=" + topic.arn() + "&Token=" + token);

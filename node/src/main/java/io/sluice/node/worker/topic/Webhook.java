@@ -1,7 +1,9 @@
 package io.sluice.node.worker.topic;
 
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
 import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.worker.outbound.Answer;
 import io.sluice.node.worker.outbound.WebhookSignature;
@@ -22,9 +24,15 @@ final class Webhook {
     Webhook(SendingTopic topic, SubscriptionVersion subscription, String contentType) {
         this.topic = topic;
         this.contentType = contentType;
-        this.url = URI.create(subscription.subscriber().endpoint());
+        Subscriber subscriber = subscription.subscriber();
+        this.url = URI.create(new StoredSecrets(topic.parts().seal(), subscriber.owner())
+                .openUrl(subscriber.endpoint())
+                .orElseThrow(StoredSecrets::unreadable));
         this.arn = TopicArns.ofSubscription(topic.arn(), subscription);
-        this.signature = new WebhookSignature(new SubscriptionSecrets(subscription).webhookKey());
+        this.signature = new WebhookSignature(
+                SubscriptionSecrets.of(subscriber, topic.parts().seal())
+                        .orElseThrow(StoredSecrets::unreadable)
+                        .webhookKey());
     }
 
     CompletableFuture<Answer> send(OutboundMessage message, Runnable written) {

@@ -68,6 +68,8 @@ final class PermissionReferenceTest {
               it also needs `sqs:ReceiveMessage` and `sqs:DeleteMessage`.
             - Links, the URL of a handler or a delivery stream, and reading a pipe's secret need `sluice:CreateHandler`
               on `arn:sluice:cluster:::cluster`.
+            - A web hook's `SigningSecret` and the query of its URL are shown only with `sns:ReadSecrets` on the topic.
+              The caller that subscribed always sees that query.
             - Resetting the consumer group of a pipe also needs `kinesis:GetRecords`, and the action that changes the
               pipe: `kinesis:UpdatePipe`, `firehose:UpdateDestination`, or `kinesis:UpdateChannel` or
               `kinesis:UpdateQueue` on that channel or queue. For the direct puts of a delivery stream, the actions to

@@ -52,13 +52,14 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         return value;
     }
 
-    public SortedMap<String, String> show(ApiCall call, TopicReply.SubscriptionStatus status, boolean withAdded) {
+    public SortedMap<String, String> show(
+            SubscriptionView view, TopicReply.SubscriptionStatus status, boolean withAdded) {
         SubscriptionVersion subscription = status.subscription();
         SortedMap<String, String> shown = new TreeMap<>(subscription.attributes());
         shown.put("SubscriptionArn", TopicArns.ofSubscription(arns.of(status.topic()), subscription));
         shown.put("TopicArn", arns.of(status.topic()));
         shown.put("Protocol", subscriber.protocol());
-        shown.put("Endpoint", SubscriptionEndpoints.shown(call, subscription));
+        shown.put("Endpoint", view.endpoint(subscription));
         shown.keySet().removeIf(WrittenPolicies::isHidden);
         shown.computeIfPresent(REDRIVE, (name, stored) -> stored.substring(stored.indexOf('\n') + 1));
 
@@ -69,13 +70,14 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         shown.remove(SubscriptionVersion.EXPIRY);
         shown.remove(SubscriptionVersion.TOKEN);
         showDeliveries(status, shown);
+        view.addSecrets(subscriber, shown);
         if (!withAdded) {
             shown.keySet().removeAll(ADDED);
         }
         shown.putIfAbsent(RAW, "false");
         if (shown.containsKey(FILTER)) {
             shown.putIfAbsent(SCOPE, SCOPE_DEFAULT);
-        } else if (!call.isGrpc()) {
+        } else if (!view.call().isGrpc()) {
             // AWS hides it, although the next filter gets this scope.
             shown.remove(SCOPE);
         }
@@ -95,7 +97,6 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
             shown.put(
                     "EffectiveDeliveryPolicy",
                     DeliveryPolicies.effective(status.topic(), subscription).toString());
-            shown.put("SigningSecret", new SubscriptionSecrets(subscription).webhookSecret());
         }
         if (subscriber.isOutside()) {
             shown.put("DeliveriesWaiting", Integer.toString(status.waiting()));

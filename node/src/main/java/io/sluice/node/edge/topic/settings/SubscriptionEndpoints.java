@@ -4,6 +4,7 @@ import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Urls;
@@ -20,11 +21,10 @@ import java.util.regex.Pattern;
 /** Checks the protocol and endpoint of a new subscription. */
 public record SubscriptionEndpoints(TopicArns arns, EndpointRules providers) {
     private static final Pattern PHONE = Pattern.compile("\\+?[0-9]([-/.]?[0-9]){0,14}");
-    private static final Pattern PASSWORD = Pattern.compile("^(https?://[^/?#:@]*):[^/?#@]*@");
 
-    /** The endpoint without a password. */
+    /** The endpoint without its secrets. */
     public static String shown(Subscriber subscriber) {
-        return PASSWORD.matcher(subscriber.endpoint()).replaceFirst("$1:****@");
+        return subscriber.isHttp() ? StoredSecrets.shownUrl(subscriber.endpoint()) : subscriber.endpoint();
     }
 
     /** The same, with a queue or a stream in the region that it was written with, or else in the caller's. */

@@ -1,8 +1,11 @@
 package io.sluice.node.edge.topic.settings;
 
 import com.google.common.hash.Hashing;
+import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,13 +17,26 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** What is derived from a subscription's secret. None of these reveals another. */
-public record SubscriptionSecrets(SubscriptionVersion subscription) {
+public final class SubscriptionSecrets {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int KEY_BYTES = 32;
     private static final int ID_SHIFT = 16;
 
     /** AWS's tokens have this many bytes, in hex. */
     private static final int TOKEN_BYTES = 112;
+
+    private final String secret;
+
+    private SubscriptionSecrets(String secret) {
+        this.secret = secret;
+    }
+
+    /** Empty if the secret was sealed under another file. */
+    public static Optional<SubscriptionSecrets> of(Subscriber subscriber, SecretSeal seal) {
+        return new StoredSecrets(seal, subscriber.owner())
+                .open(subscriber.secret())
+                .map(SubscriptionSecrets::new);
+    }
 
     /** What a confirmation token says, before it is checked. */
     public record Token(TabletId tablet, ResourceId topic, long subscription, long millis) {
@@ -47,9 +63,13 @@ public record SubscriptionSecrets(SubscriptionVersion subscription) {
         return uuid.getMostSignificantBits() >>> ID_SHIFT;
     }
 
-    /** The end of the ARN: the id and 74 bits that cannot be guessed, as a UUID of version 8. */
-    UUID uuid() {
-        ByteBuffer random = ByteBuffer.wrap(derive("arn"));
+    /**
+     * The end of the ARN: the id and 74 bits that cannot be guessed, as a UUID of version 8. They come from the secret
+     * as it is stored, so an ARN does not depend on the sealing file.
+     */
+    static UUID uuid(SubscriptionVersion subscription) {
+        ByteBuffer random = ByteBuffer.wrap(
+                new SubscriptionSecrets(subscription.subscriber().secret()).derive("arn"));
         return new UUID(
                 (subscription.id() << ID_SHIFT) | 0x8000 | (random.getInt() & 0xfff),
                 Long.MIN_VALUE | (random.getLong() >>> 2));
@@ -75,8 +95,7 @@ public record SubscriptionSecrets(SubscriptionVersion subscription) {
     }
 
     private byte[] derive(String purpose) {
-        return Hashing.hmacSha512(
-                        ("subscription " + subscription.subscriber().secret()).getBytes(StandardCharsets.UTF_8))
+        return Hashing.hmacSha512(("subscription " + secret).getBytes(StandardCharsets.UTF_8))
                 .hashString(purpose, StandardCharsets.UTF_8)
                 .asBytes();
     }

@@ -42,7 +42,7 @@ public record TopicArns(String region) {
     }
 
     public static String ofSubscription(String topicArn, SubscriptionVersion subscription) {
-        return topicArn + ":" + new SubscriptionSecrets(subscription).uuid();
+        return topicArn + ":" + SubscriptionSecrets.uuid(subscription);
     }
 
     /** The stream that an ARN names. */

@@ -5,11 +5,14 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.PolicyCache;
@@ -33,6 +36,9 @@ public final class TopicRouting extends ResourceRouting {
             reply -> reply instanceof TopicReply.Described topic
                     ? topic.settings().attribute(TopicAttributes.POLICY)
                     : "");
+
+    /** Begins with neither Get nor List, so that a key for reading does not have it. */
+    private static final Action READ_SECRETS = Action.of(ResourceKind.TOPIC, "ReadSecrets");
 
     private final TopicArns arns;
     private final CallIds ids;
@@ -106,6 +112,18 @@ public final class TopicRouting extends ResourceRouting {
                 : subscription(call, name, find(call, call.action(), name.topic()));
     }
 
+    /** Whether the caller may see the signing keys of a topic's web hooks, and the tokens in their URLs. */
+    public CompletableFuture<Boolean> mayReadSecrets(ApiCall call, ResourceName topic) {
+        if (!call.caller().identity().scope().allows(READ_SECRETS, arns.of(topic))) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return refuseIfDenied(call, READ_SECRETS, topic)
+                .thenApply(allowed -> true)
+                .exceptionallyCompose(thrown -> Failures.error(thrown).shape() == ErrorShape.ACCESS_DENIED
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(thrown));
+    }
+
     public static boolean isForeign(ApiCall call, ResourceName topic) {
         return !call.caller().identity().trusted() && !call.account().equals(topic.account());
     }
@@ -134,8 +152,7 @@ public final class TopicRouting extends ResourceRouting {
                             topic.get().tablet(),
                             new TopicQuery.GetSubscription(topic.get().id(), SubscriptionSecrets.idOf(name.uuid())))
                     .thenApply(reply -> reply instanceof TopicReply.SubscriptionStatus status
-                                    && new SubscriptionSecrets(status.subscription())
-                                            .uuid()
+                                    && SubscriptionSecrets.uuid(status.subscription())
                                             .equals(name.uuid())
                             ? Optional.of(new Found(topic.get(), status))
                             : Optional.empty());

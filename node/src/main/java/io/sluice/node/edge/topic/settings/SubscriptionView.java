@@ -1,0 +1,41 @@
+package io.sluice.node.edge.topic.settings;
+
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
+import io.sluice.node.edge.keys.UrlSecrets;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import java.util.Map;
+import java.util.Optional;
+
+/** What one caller sees of the secrets of a topic's subscriptions. Nobody sees a password. */
+public record SubscriptionView(ApiCall call, SecretSeal seal, boolean mayReadSecrets) {
+    /** AWS shows the query of a URL, and tools such as Terraform replace a subscription whose URL seems to differ. */
+    public String endpoint(SubscriptionVersion subscription) {
+        return withQuery(subscription.subscriber())
+                .filter(any -> !call.isGrpc())
+                .orElseGet(() -> SubscriptionEndpoints.shown(call, subscription));
+    }
+
+    void addSecrets(Subscriber subscriber, Map<String, String> shown) {
+        Optional<SubscriptionSecrets> secrets = SubscriptionSecrets.of(subscriber, seal);
+        if (secrets.isEmpty()) {
+            shown.put("LastDeliveryError", "nothing is sent, because " + StoredSecrets.UNREADABLE);
+        } else if (mayReadSecrets && subscriber.isHttp()) {
+            shown.put("SigningSecret", secrets.get().webhookSecret());
+        }
+        withQuery(subscriber)
+                .filter(url -> call.isGrpc() && !url.equals(SubscriptionEndpoints.shown(subscriber)))
+                .ifPresent(url -> shown.put("EndpointWithQuery", url));
+    }
+
+    private Optional<String> withQuery(Subscriber subscriber) {
+        boolean own = subscriber.principal().equals(call.caller().identity().arn());
+        return subscriber.isHttp() && (mayReadSecrets || own)
+                ? new StoredSecrets(seal, subscriber.owner())
+                        .openUrl(subscriber.endpoint())
+                        .map(UrlSecrets::withoutPassword)
+                : Optional.empty();
+    }
+}
