@@ -1,5 +1,6 @@
 package io.sluice.node.app.tls;
 
+import com.google.common.net.InetAddresses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -131,7 +132,7 @@ final class ClusterKeyTest {
 
     private Server serve(Optional<PeerTls> tls) throws IOException {
         Server server = new SharedPort(tls)
-                .addTo(NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0)))
+                .addTo(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddresses.forString(HOST), 0)))
                 .addService(new HealthStatusManager().getHealthService())
                 .build()
                 .start();
