@@ -48,7 +48,7 @@ final class PermissionReferenceTest {
             # Permissions
 
             The scope of a key or role lists the actions that it allows (`--allow`), and the ARNs on which it allows
-            them (`--on`). Both take the wildcards `*` and `?`. [Security](../security.md#accounts-and-policies) tells
+            them (`--on`). Both take the wildcards `*` and `?`. [Policies](../policies.md#accounts-and-policies) tells
             how scopes and policies combine. The text of a denial names the ARN, and the missing action in lower case.
 
             In the tables, *shareable* means that the resource's policy can allow the action to another account.
@@ -59,6 +59,8 @@ final class PermissionReferenceTest {
             - `Consume`, which our workers call, needs `sqs:ReceiveMessage`, `sqs:DeleteMessage` and
               [usually](../clients.md#workers) `sqs:ChangeMessageVisibility`.
             - Naming a dead-letter queue for a queue, a consumer group or a pipe also needs `sqs:SendMessage` on it.
+            - Subscribing a queue, a stream or a delivery stream, and naming a subscription's dead-letter queue, also
+              need [the permission to write there](../policies.md#deliveries-from-topics).
             - Moves and redrives also need `sqs:ReceiveMessage` and `sqs:DeleteMessage` on their source, and
               `sqs:SendMessage` on a destination that the call names. `UndoRedrive` needs `sqs:DeleteMessage` on the
               queues from which it takes messages back.
@@ -78,6 +80,8 @@ final class PermissionReferenceTest {
             - Pausing or resuming the pipe of a channel also needs `kinesis:UpdateChannel` on the channel.
             - `TransactWriteItems` needs the action of each of its parts, such as `dynamodb:PutItem`.
             - `/metrics` needs `sluice:GetMetrics`.
+            - `sluice:ReplacePolicy` lets a key
+              [change a policy that denies it](../policies.md#if-a-policy-locks-you-out).
             - `OverviewService` shows the resources that the caller may both list and describe.
             - `DefinitionService` and `IdentityService` need no permission.
 
