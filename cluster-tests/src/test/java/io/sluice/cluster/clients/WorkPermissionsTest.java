@@ -292,8 +292,9 @@ final class WorkPermissionsTest {
                                 .setQueueName("work-news")
                                 .putAttributes(
                                         "Policy",
-                                        policy(
-                                                "{\"Effect\": \"Allow\", \"Principal\": {\"Service\": \"sns.amazonaws.com\"}, \"Action\": \"sqs:SendMessage\"}"))
+                                        policy("{\"Effect\": \"Allow\","
+                                                + " \"Principal\": {\"Service\": \"sns.amazonaws.com\"},"
+                                                + " \"Action\": \"sqs:SendMessage\"}"))
                                 .build())
                 .getQueueUrl();
         String subscription = partner.client.topics().subscribe(topic, arn("sqs", PARTNER, "work-news"), Map.of());

@@ -56,6 +56,7 @@ import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.topic.TopicEndpoint;
+import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.edge.wire.AllowedOrigins;
 import io.sluice.node.edge.wire.JsonApi;
 import io.sluice.node.edge.wire.Proxies;
@@ -305,8 +306,8 @@ final class ApiServers {
         Optional<PolicyCache> policies = access.mode() == AccessMode.KEYS
                 ? Optional.of(new PolicyCache(parts.router(), QueueRouting.POLICIES))
                 : Optional.empty();
-        Optional<WorkPermissions> subscriptions = policies.map(any ->
-                new WorkPermissions(parts.router(), parts.region(), parts.clockMillis(), WorkPermissions.TOPICS));
+        Optional<WorkPermissions> subscriptions = policies.map(
+                any -> new WorkPermissions(parts.router(), parts.region(), parts.clockMillis(), TopicRouting.POLICIES));
         DeliveryParts delivery = new DeliveryParts(
                 parts.router(),
                 edge.region(),

@@ -132,7 +132,7 @@ public sealed interface ScheduleCommand extends Command {
 
         @Override
         public int formatMin() {
-            return permitted.isPresent() ? Format.SIXTEENTH : Format.FIRST;
+            return permitted.isPresent() ? Format.CREATORS : Format.FIRST;
         }
 
         @Override

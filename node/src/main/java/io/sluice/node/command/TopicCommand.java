@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
@@ -122,6 +123,11 @@ public sealed interface TopicCommand extends Command {
             implements TopicCommand {
         public Subscribe {
             attributes = new TreeMap<>(attributes);
+        }
+
+        @Override
+        public int formatMin() {
+            return Math.max(TopicCommand.super.formatMin(), Creator.formatMin(subscriber.creator()));
         }
 
         @Override

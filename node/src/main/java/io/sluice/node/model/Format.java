@@ -188,6 +188,9 @@ public final class Format {
     /** A subscription remembers the targets that only their policies let it name. */
     public static final int TARGETS_BY_POLICY = SIXTEENTH;
 
+    /** Pipes, schedules, moves and subscriptions have a {@link Creator}, and a run names its permitted schedules. */
+    public static final int CREATORS = SIXTEENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = SIXTEENTH;
 

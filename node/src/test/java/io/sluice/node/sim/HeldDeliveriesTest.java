@@ -17,6 +17,7 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.PayloadFilter;
@@ -214,7 +215,7 @@ final class HeldDeliveriesTest {
                         router,
                         new SimulatedEndpoints(router)
                                 .fanouts(Optional.of(new WorkPermissions(
-                                                router, "us-east-1", router.tasks::nowMillis, WorkPermissions.TOPICS))
+                                                router, "us-east-1", router.tasks::nowMillis, TopicRouting.POLICIES))
                                         .filter(any -> checksSubscriptions)),
                         meters,
                         MemoryBudget.ofHeap(),

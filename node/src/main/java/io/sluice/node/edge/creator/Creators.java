@@ -21,7 +21,7 @@ public final class Creators {
      */
     public static Optional<Creator> of(ApiCall call, int format) {
         Identity identity = call.caller().identity();
-        if (identity.trusted() || format < Format.SIXTEENTH) {
+        if (identity.trusted() || format < Format.CREATORS) {
             return Optional.empty();
         }
         return Optional.of(new Creator(

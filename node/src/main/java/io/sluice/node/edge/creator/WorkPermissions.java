@@ -3,8 +3,6 @@ package io.sluice.node.edge.creator;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.command.TopicQuery;
-import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Policy;
@@ -47,12 +45,6 @@ public final class WorkPermissions {
     public static final CompletableFuture<Optional<String>> NO_REFUSAL =
             CompletableFuture.completedFuture(Optional.empty());
 
-    public static final PolicyCache.Source TOPICS = new PolicyCache.Source(
-            TopicQuery.Describe::new,
-            reply -> reply instanceof TopicReply.Described topic
-                    ? topic.settings().attribute(TopicSettings.POLICY)
-                    : "");
-
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
     private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
@@ -90,14 +82,16 @@ public final class WorkPermissions {
         static Principal of(Subscriber subscriber) {
             String arn = subscriber.principal();
             return new Principal(
-                    new Creator(
-                            subscriber.owner(),
-                            arn.substring(arn.indexOf('/') + 1),
-                            arn.contains(":role/") ? "unknown" : "",
-                            "",
-                            "",
-                            "Subscribe"),
-                    false);
+                    subscriber
+                            .creator()
+                            .orElseGet(() -> new Creator(
+                                    subscriber.owner(),
+                                    arn.substring(arn.indexOf('/') + 1),
+                                    arn.contains(":role/") ? "unknown" : "",
+                                    "",
+                                    "",
+                                    "Subscribe")),
+                    subscriber.creator().isPresent());
         }
     }
 
@@ -152,6 +146,7 @@ public final class WorkPermissions {
     /**
      * Of a subscription's live messages, its replay, and what waits for its endpoint.
      *
+     * @param subscriber with its endpoint in the clear
      * @param settings the topic's present ones
      */
     public CompletableFuture<Optional<String>> ofSubscription(

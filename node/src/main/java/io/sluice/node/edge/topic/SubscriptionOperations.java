@@ -23,6 +23,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.creator.Creators;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.keys.UrlSecrets;
@@ -81,7 +82,9 @@ record SubscriptionOperations(
     }
 
     private CompletableFuture<String> subscribeTo(ApiCall call, LocatedResource topic, SubscribeRequest request) {
-        Subscriber subscriber = endpoints.subscriber(call, request, topic.isFifo());
+        Subscriber subscriber = endpoints
+                .subscriber(call, request, topic.isFifo())
+                .withCreator(Creators.of(call, routing.format(topic.tablet())));
         TopicErrors.require(
                 !UrlSecrets.hasMask(subscriber.endpoint()),
                 "Endpoint Reason: it has " + UrlSecrets.MASK + " in place of a secret, as listings show it");

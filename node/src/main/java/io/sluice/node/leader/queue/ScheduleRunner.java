@@ -119,7 +119,7 @@ final class ScheduleRunner implements TimedDuty.Step {
                         refused.fromMillis(),
                         refused.fromNumber(),
                         permitted.stream().map(ScheduleEntry::number).toList()))
-                .filter(any -> context.tablets().format(context.tablet()) >= Format.SIXTEENTH);
+                .filter(any -> context.tablets().format(context.tablet()) >= Format.CREATORS);
         return context.propose(new ScheduleCommand.Run(queue, asOfMillis, following, only))
                 .thenApply(reply -> reply instanceof QueueReply.Ran ran && ran.runs() > 0);
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param owner the resource that it works for, which has its target
  * @param endedSteps the positions at which nodes were working on it when they ended; the newest few
  * @param link its remote end; the queue that {@code source} names is then the target of a pull
- * @param creator who has set it up or taken it over; absent in development mode, and before {@link Format#SIXTEENTH}
+ * @param creator who has set it up or taken it over; absent in development mode, and before {@link Format#CREATORS}
  */
 public record Pipe(
         @Proto("stream") ResourceId source,
@@ -149,7 +149,7 @@ public record Pipe(
     /** The format that its settings need. */
     public int formatMin() {
         if (creator.isPresent()) {
-            return Format.SIXTEENTH;
+            return Format.CREATORS;
         }
         if (link.isPresent()) {
             return Format.LINKS;

@@ -1,5 +1,8 @@
 package io.sluice.node.model.topic;
 
+import io.sluice.node.model.Creator;
+import java.util.Optional;
+
 /**
  * Who subscribed, and where messages go.
  *
@@ -8,15 +11,26 @@ package io.sluice.node.model.topic;
  * @param protocol as SNS names it, or kinesis
  * @param endpoint an ARN, a URL, an email address or a phone number; a URL with secrets may be sealed
  * @param secret random text from which the ARN, the tokens and the signing key are derived; may be sealed
+ * @param creator more about that caller; absent in development mode, and in subscriptions of earlier formats
  */
-public record Subscriber(String owner, String principal, String protocol, String endpoint, String secret) {
+public record Subscriber(
+        String owner, String principal, String protocol, String endpoint, String secret, Optional<Creator> creator) {
 
     public static final String QUEUE = "sqs";
     public static final String STREAM = "kinesis";
     public static final String FIREHOSE = "firehose";
 
+    /** One without a creator. */
+    public Subscriber(String owner, String principal, String protocol, String endpoint, String secret) {
+        this(owner, principal, protocol, endpoint, secret, Optional.empty());
+    }
+
+    public Subscriber withCreator(Optional<Creator> given) {
+        return new Subscriber(owner, principal, protocol, endpoint, secret, given);
+    }
+
     public Subscriber with(String otherEndpoint, String otherSecret) {
-        return new Subscriber(owner, principal, protocol, otherEndpoint, otherSecret);
+        return new Subscriber(owner, principal, protocol, otherEndpoint, otherSecret, creator);
     }
 
     /** Whether messages leave the cluster. */

@@ -4,6 +4,7 @@ import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -38,7 +39,17 @@ public record DeliveryParts(
     CompletableFuture<Optional<String>> refusal(
             Subscriber subscriber, TopicSettings settings, ResourceId topic, TabletId tablet) {
         return subscriptions
-                .map(permissions -> permissions.ofSubscription(subscriber, settings, topic, tablet))
+                .map(permissions -> permissions.ofSubscription(opened(subscriber), settings, topic, tablet))
                 .orElse(WorkPermissions.NO_REFUSAL);
+    }
+
+    /** A policy's conditions are about the URL as it was given. */
+    private Subscriber opened(Subscriber subscriber) {
+        return subscriber.isHttp()
+                ? new StoredSecrets(seal, subscriber.owner())
+                        .openUrl(subscriber.endpoint())
+                        .map(url -> subscriber.with(url, subscriber.secret()))
+                        .orElse(subscriber)
+                : subscriber;
     }
 }

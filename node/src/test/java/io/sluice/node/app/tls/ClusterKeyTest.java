@@ -1,9 +1,9 @@
 package io.sluice.node.app.tls;
 
-import com.google.common.net.InetAddresses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.net.InetAddresses;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;

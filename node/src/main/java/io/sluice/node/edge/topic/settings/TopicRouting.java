@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 /** Finds topics, checks access to them, and calls their tablets. */
 public final class TopicRouting extends ResourceRouting {
     public static final int PAGE_MAX = 100;
-    private static final PolicyCache.Source POLICIES = new PolicyCache.Source(
+    public static final PolicyCache.Source POLICIES = new PolicyCache.Source(
             TopicQuery.Describe::new,
             reply -> reply instanceof TopicReply.Described topic
                     ? topic.settings().attribute(TopicAttributes.POLICY)
