@@ -50,6 +50,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HeldDeliveriesTest {
     private static final String OWN = SimulatedRouter.ACCOUNT;
     private static final String FOREIGN = "111111111111";
+    private static final String ADMISSION = """
+            {"Effect": "Allow", "Principal": {"Service": "sns.amazonaws.com"}, "Action": "sqs:SendMessage"}
+            """;
 
     private final Map<String, CatalogReply.Placed> queues = new TreeMap<>();
     private final DeliveryMeters meters = DeliveryMeters.of(new SimpleMeterRegistry());
@@ -188,11 +191,41 @@ final class HeldDeliveriesTest {
         assertThat(delivery.hasLaggingSubscribers()).isFalse();
     }
 
+    @Test
+    void aStoredPolicyThatCannotBeEvaluatedLosesNothing() {
+        checksSubscriptions = true;
+        backlogBytes = 0;
+        begin("t");
+        subscribe(OWN, "sqs", createQueue(OWN, "other"));
+        subscribe(OWN, "sqs", createQueue(OWN, "unclear"));
+        setPolicy("unclear", ADMISSION + """
+                , {"Effect": "Deny", "Principal": "*", "Action": "*",
+                   "Condition": {"StringEquals": {"aws:SourceVpce": "vpce-1"}}}
+                """);
+        publish(3);
+        assertThat(List.of(stored("other"), stored("unclear"))).containsExactly(3, 0);
+
+        setPolicy("unclear", ADMISSION);
+        router.await(delivery.checkForRoom());
+        deliverAll();
+
+        assertThat(List.of(stored("other"), stored("unclear"))).containsExactly(3, 3);
+        assertThat(meters.dropped().count()).isZero();
+    }
+
     private long subscribeWithoutPermission() {
         checksSubscriptions = true;
         begin("t");
         subscribe(OWN, "sqs", createQueue(OWN, "other"));
-        return subscribe(FOREIGN, "sqs", createQueue(FOREIGN, "refused"));
+        long subscription = subscribe(FOREIGN, "sqs", createQueue(FOREIGN, "refused"));
+        setPolicy("refused", ADMISSION);
+        return subscription;
+    }
+
+    private void setPolicy(String name, String statements) {
+        CatalogReply.Placed queue = Objects.requireNonNull(queues.get(name));
+        Map<String, String> policy = Map.of("Policy", "{\"Statement\": [" + statements + "]}");
+        router.await(router.send(queue.tablet(), new QueueCommand.Configure(queue.resource(), new TreeMap<>(policy))));
     }
 
     private void begin(String name) {

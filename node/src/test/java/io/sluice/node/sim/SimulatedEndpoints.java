@@ -1,5 +1,6 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.edge.resource.PolicyCache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -63,7 +64,7 @@ final class SimulatedEndpoints implements Providers {
                 "",
                 Optional.empty(),
                 SIGNER,
-                Optional.empty(),
+                subscriptions.map(any -> new PolicyCache(router, PolicyCache.QUEUES)),
                 subscriptions,
                 this,
                 SecretSeal.none(),

@@ -46,12 +46,12 @@ record ConditionKey(String name, Function<RequestContext, List<String>> inReques
         return isResourceTag() ? tags.getOrDefault(name, List.of()) : inRequest.apply(call);
     }
 
-    /** A service has no ARN, account or user name. The keys of its source say for whom it calls. */
+    /** A service calls within the account of its source, and has no user name. */
     private static Optional<Function<RequestContext, List<String>>> ofPrincipal(String name) {
         return Optional.ofNullable(
                 switch (name) {
-                    case "aws:principalarn" -> ofUser(Identity::arn);
-                    case "aws:principalaccount" -> ofUser(Identity::account);
+                    case "aws:principalarn" -> always(call -> identity(call).arn());
+                    case "aws:principalaccount" -> always(call -> identity(call).account());
                     case "aws:userid" -> ofUser(Identity::userId);
                     case "aws:username" ->
                         call -> call.isFromService() || identity(call).isRole()

@@ -175,9 +175,12 @@ record Destinations(
             lagging.require(transfer.route(), List.of(placed.tablet()));
         }
         return fanout.isAllowed(transfer.route(), name, placed).thenCompose(allowed -> {
-            if (!allowed || !name.kind().spansTablets()) {
-                return CompletableFuture.completedFuture(new Resolved(
-                        transfer, allowed ? Optional.of(placed) : Optional.empty(), Optional.empty(), allowed));
+            if (!allowed) {
+                return fanout.problemOfPolicy(name, placed).thenApply(problem -> denied(transfer, problem));
+            }
+            if (!name.kind().spansTablets()) {
+                return CompletableFuture.completedFuture(
+                        new Resolved(transfer, Optional.of(placed), Optional.empty(), true));
             }
             return StreamDelivery.plan(
                             router,
@@ -189,6 +192,19 @@ record Destinations(
                             ? new Resolved(transfer, Optional.of(placed), plan, true)
                             : missing(transfer));
         });
+    }
+
+    /**
+     * A denial gives the messages up, as on AWS. Nobody may have meant that of a stored policy which cannot be
+     * evaluated, so they wait until it is rewritten, or the subscription has ended.
+     */
+    private Resolved denied(Transfer transfer, Optional<String> problem) {
+        if (problem.isPresent() && lagging.fullQueues().isSubscribed(transfer.route(), fanout)) {
+            String name = transfer.resource().orElseThrow().name();
+            lagging.retryLater(transfer, "the policy of " + name + " has a part that cannot be evaluated: rewrite it");
+            throw ProposeFailure.unknown("a subscriber's policy cannot be evaluated");
+        }
+        return new Resolved(transfer, Optional.empty(), Optional.empty(), false);
     }
 
     /** Whether another account's resource exists is not told. */

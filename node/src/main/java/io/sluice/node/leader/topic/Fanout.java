@@ -53,6 +53,11 @@ public interface Fanout {
     /** Whether a queue or a stream lets the topic send to it. */
     CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed);
 
+    /** Names a part of its policy that cannot be evaluated. Such a part denies, whatever its author meant. */
+    default CompletableFuture<Optional<String>> problemOfPolicy(ResourceName resource, CatalogReply.Placed placed) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
     /**
      * Where and how a subscription version delivers.
      *

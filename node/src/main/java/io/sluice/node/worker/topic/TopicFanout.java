@@ -1,5 +1,7 @@
 package io.sluice.node.worker.topic;
 
+import io.sluice.node.edge.access.Policy;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.filter.FilterPolicy;
@@ -126,6 +128,15 @@ final class TopicFanout implements Fanout {
     @Override
     public CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed) {
         return topic.isAllowed(route.subscription(), resource, placed);
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> problemOfPolicy(ResourceName resource, CatalogReply.Placed placed) {
+        return topic.parts()
+                .queuePolicies()
+                .orElseThrow()
+                .of(LocatedResource.of(resource, placed))
+                .thenApply(policy -> policy.flatMap(Policy::problem));
     }
 
     @Override

@@ -193,7 +193,7 @@ final class PolicyConditionsTest {
             `StringEquals`:{`AWS:SourceOwner`:`111111111111`,`aws:SourceAccount`:`${aws:ResourceAccount}`}; true
             `Bool`:{`aws:SecureTransport`:true,`aws:PrincipalIsAWSService`:true}; true
             `StringEquals`:{`aws:PrincipalServiceName`:`sns.amazonaws.com`}; true
-            `StringEquals`:{`aws:PrincipalAccount`:`111111111111`}; false
+            `StringEquals`:{`aws:PrincipalAccount`:`111111111111`}; true
             `StringLike`:{`aws:username`:`*`}; false
             """)
     void aTopicDeliversAsAService(String condition, boolean allowed) {
