@@ -18,8 +18,13 @@ import io.sluice.client.transport.StreamListener;
 import io.sluice.client.transport.Transport;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.Endpoint;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sns.SnsClient;
 
 /** Somebody with a new key that allows all queues, topics, streams and handlers of an account. */
 final class KeyHolder implements AutoCloseable {
@@ -55,6 +60,15 @@ final class KeyHolder implements AutoCloseable {
         return transport
                 .call(method, request, CallSpec.prompt("", Cluster.HEALTHY_WITHIN))
                 .join();
+    }
+
+    SnsClient sns() {
+        return SnsClient.builder()
+                .endpointOverride(URI.create(cluster.httpAddress(cluster.node(1))))
+                .region(Region.US_EAST_1)
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .credentialsProvider(() -> AwsBasicCredentials.create(key.keyId(), key.secret()))
+                .build();
     }
 
     int visible(String queue) {

@@ -28,6 +28,7 @@ import io.sluice.api.v1.StartMessageMoveTaskRequest;
 import io.sluice.api.v1.StreamPipe;
 import io.sluice.api.v1.StreamQueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.HttpHandler;
 import io.sluice.client.MoveInfo;
@@ -44,12 +45,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sns.model.Subscription;
 
 /** Work of each kind stops when a policy says so, tells why, loses nothing, and goes on with its permission. */
 @Tag("tools")
@@ -318,6 +322,37 @@ final class WorkPermissionsTest {
             owner.client.topics().setAttribute(topic, "Policy", allowed);
             awaitTrue(() -> reader.visible(queue) == 1);
         }
+    }
+
+    @Test
+    void anotherAccountThatMayListSubscriptionsSeesOnlyItsOwnTokens() {
+        String topic = owner.client.topics().createTopic("work-hooks");
+        owner.client
+                .topics()
+                .setAttribute(
+                        topic,
+                        "Policy",
+                        policy(Stream.of("sns:Subscribe", "sns:ListSubscriptionsByTopic")
+                                .map(action -> permission(action).replace("}}", "}, \"Resource\": \"*\"}"))
+                                .collect(Collectors.joining(","))));
+        for (KeyHolder subscriber : List.of(owner, partner)) {
+            String url = "http://127.0.0.1:1/?token=" + (subscriber == owner ? "owners" : "partners");
+            subscriber.call(
+                    TopicServiceGrpc.getSubscribeMethod(),
+                    SubscribeRequest.newBuilder()
+                            .setTopicArn(topic)
+                            .setProtocol("http")
+                            .setEndpoint(url)
+                            .build());
+        }
+
+        try (SnsClient sns = partner.sns()) {
+            assertThat(sns.listSubscriptionsByTopic(request -> request.topicArn(topic))
+                            .subscriptions())
+                    .map(Subscription::endpoint)
+                    .containsExactlyInAnyOrder("http://127.0.0.1:1/?token=****", "http://127.0.0.1:1/?token=partners");
+        }
+        owner.client.topics().deleteTopic(topic);
     }
 
     @Test

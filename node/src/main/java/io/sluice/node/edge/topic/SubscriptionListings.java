@@ -141,7 +141,8 @@ final class SubscriptionListings {
         }
 
         private CompletableFuture<SubscriptionView> view(LocatedResource topic) {
-            return routing.mayReadSecrets(call, topic.name()).thenApply(may -> new SubscriptionView(call, seal, may));
+            return routing.mayReadSecrets(call, topic.name())
+                    .thenApply(may -> new SubscriptionView(call, seal, topic.name(), may));
         }
 
         private void append(LocatedResource topic, SubscriptionVersion subscription, SubscriptionView view) {

@@ -276,7 +276,8 @@ record SubscriptionOperations(
                 .thenCompose(found -> routing.mayReadSecrets(call, found.topic().name())
                         .thenApply(may -> attributes(found)
                                 .show(
-                                        new SubscriptionView(call, seal, may),
+                                        new SubscriptionView(
+                                                call, seal, found.topic().name(), may),
                                         found.status(),
                                         showAddedAttributes || call.isGrpc())))
                 .thenApply(shown -> GetSubscriptionAttributesResponse.newBuilder()

@@ -4,13 +4,14 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.keys.UrlSecrets;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import java.util.Map;
 import java.util.Optional;
 
 /** What one caller sees of the secrets of a topic's subscriptions. Nobody sees a password. */
-public record SubscriptionView(ApiCall call, SecretSeal seal, boolean mayReadSecrets) {
+public record SubscriptionView(ApiCall call, SecretSeal seal, ResourceName topic, boolean mayReadSecrets) {
     /** AWS shows the query of a URL, and tools such as Terraform replace a subscription whose URL seems to differ. */
     public String endpoint(SubscriptionVersion subscription) {
         return withQuery(subscription.subscriber())
@@ -22,7 +23,7 @@ public record SubscriptionView(ApiCall call, SecretSeal seal, boolean mayReadSec
         Optional<SubscriptionSecrets> secrets = SubscriptionSecrets.of(subscriber, seal);
         if (secrets.isEmpty()) {
             shown.put("LastDeliveryError", "nothing is sent, because " + StoredSecrets.UNREADABLE);
-        } else if (mayReadSecrets && subscriber.isHttp()) {
+        } else if (readsSecretsOf(subscriber) && subscriber.isHttp()) {
             shown.put("SigningSecret", secrets.get().webhookSecret());
         }
         withQuery(subscriber)
@@ -30,9 +31,15 @@ public record SubscriptionView(ApiCall call, SecretSeal seal, boolean mayReadSec
                 .ifPresent(url -> shown.put("EndpointWithQuery", url));
     }
 
+    /** Another account grants itself any scope, so that counts only for its own subscriptions. */
+    private boolean readsSecretsOf(Subscriber subscriber) {
+        return mayReadSecrets
+                && (!TopicRouting.isForeign(call, topic) || subscriber.owner().equals(call.account()));
+    }
+
     private Optional<String> withQuery(Subscriber subscriber) {
         boolean own = subscriber.principal().equals(call.caller().identity().arn());
-        return subscriber.isHttp() && (mayReadSecrets || own)
+        return subscriber.isHttp() && (readsSecretsOf(subscriber) || own)
                 ? new StoredSecrets(seal, subscriber.owner())
                         .openUrl(subscriber.endpoint())
                         .map(UrlSecrets::withoutPassword)
