@@ -1,6 +1,5 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.edge.resource.PolicyCache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.topic.settings.Push;
 import io.sluice.node.edge.topic.settings.Sms;
 import io.sluice.node.leader.topic.Fanout;

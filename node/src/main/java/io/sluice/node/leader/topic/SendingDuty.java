@@ -178,13 +178,17 @@ public final class SendingDuty implements Duty {
         }
         // The first read only learns the protocol and the rate.
         int room = known == null ? 0 : room(endpoint, known, nowMillis);
-        if (known != null && room <= 0) {
+        // A paused endpoint is read too: a change of its topic or the end of its subscription may end the pause.
+        if (known != null && room <= 0 && !known.sender().isPaused()) {
             return;
         }
         Reply read = parts.join()
                 .replica()
                 .apply(new TopicQuery.DueDeliveries(
-                        endpoint.id.resource(), endpoint.id.subscription(), endpoint.window.unrecorded(), room));
+                        endpoint.id.resource(),
+                        endpoint.id.subscription(),
+                        endpoint.window.unrecorded(),
+                        Math.max(0, room)));
         if (!(read instanceof TopicReply.DueDeliveries due)) {
             endpoint.dueMillis = Long.MAX_VALUE;
             return;
@@ -199,6 +203,9 @@ public final class SendingDuty implements Duty {
                             .fanouts()
                             .sender(parts.join().tablet(), endpoint.id.resource(), due.topic(), due.subscription()));
             later(() -> serveInTurn(endpoint));
+            return;
+        }
+        if (room <= 0) {
             return;
         }
         endpoint.dueMillis = due.nextMillis();

@@ -39,13 +39,13 @@ public record DeliveryParts(
     CompletableFuture<Optional<String>> refusal(
             Subscriber subscriber, TopicSettings settings, ResourceId topic, TabletId tablet) {
         return subscriptions
-                .map(permissions -> permissions.ofSubscription(opened(subscriber), settings, topic, tablet))
+                .map(permissions -> permissions.ofSubscription(opened(subscriber, settings), settings, topic, tablet))
                 .orElse(WorkPermissions.NO_REFUSAL);
     }
 
     /** A policy's conditions are about the URL as it was given. */
-    private Subscriber opened(Subscriber subscriber) {
-        return subscriber.isHttp()
+    private Subscriber opened(Subscriber subscriber, TopicSettings settings) {
+        return subscriber.isHttp() && !settings.attribute(TopicSettings.POLICY).isEmpty()
                 ? new StoredSecrets(seal, subscriber.owner())
                         .openUrl(subscriber.endpoint())
                         .map(url -> subscriber.with(url, subscriber.secret()))

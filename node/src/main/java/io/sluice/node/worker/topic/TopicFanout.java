@@ -1,10 +1,10 @@
 package io.sluice.node.worker.topic;
 
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.filter.FilterPolicy;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.topic.publish.MessageStructure;

@@ -48,6 +48,7 @@ final class SendingDutyTest {
     private final Queue<CompletableFuture<Sender.Sent>> hanging = new ArrayDeque<>();
     private final Map<Long, Integer> sent = new TreeMap<>();
     private long firstDead = Long.MAX_VALUE;
+    private TopicSettings current = SETTINGS;
     private long numbers;
     private int reads;
     private int messageBytes = 1_024;
@@ -146,6 +147,19 @@ final class SendingDutyTest {
         assertThat(requests).isNotEmpty();
     }
 
+    @Test
+    void anEndpointThatAPolicyHasPausedGoesOnWhenThePolicyIsRemoved() {
+        current = new TopicSettings("000000000000", "t", new TreeMap<>(Map.of(TopicSettings.POLICY, "a denial")));
+        wake(1);
+        assertThat(requests).isEmpty();
+
+        current = SETTINGS;
+        duty.tick();
+        runTasks();
+
+        assertThat(requests).isNotEmpty();
+    }
+
     private void wake(int endpoints) {
         LongStream.rangeClosed(1, endpoints).forEach(id -> duty.notice(new Effect.Outbound(TOPIC, id)));
         runTasks();
@@ -174,7 +188,7 @@ final class SendingDutyTest {
         return new TopicReply.DueDeliveries(
                 new SubscriptionVersion(
                         due.subscription(), new Subscriber("", "", "http", "", ""), new TreeMap<>(), 0, Long.MAX_VALUE),
-                SETTINGS,
+                current,
                 deliveries,
                 Collections.nCopies(deliveries.size(), new JournalBatch(1, 1, 0, Bytes.EMPTY)),
                 0);
@@ -190,6 +204,11 @@ final class SendingDutyTest {
         public Sender sender(
                 TabletId tablet, ResourceId topic, TopicSettings settings, SubscriptionVersion subscription) {
             return new Sender() {
+                @Override
+                public boolean isPaused() {
+                    return !settings.attribute(TopicSettings.POLICY).isEmpty();
+                }
+
                 @Override
                 public int rate() {
                     return 1_000_000;
