@@ -18,6 +18,7 @@ public final class Policy {
 
     private final List<Statement> statements;
     private final List<Statement> forUnknownCaller;
+    private final List<Statement> forNamedCaller;
     private final Optional<String> problem;
     private final boolean readsTags;
 
@@ -27,11 +28,13 @@ public final class Policy {
     private Policy(
             List<Statement> statements,
             List<Statement> forUnknownCaller,
+            List<Statement> forNamedCaller,
             Optional<String> problem,
             boolean readsTags,
             Map<String, List<String>> tags) {
         this.statements = List.copyOf(statements);
         this.forUnknownCaller = List.copyOf(forUnknownCaller);
+        this.forNamedCaller = List.copyOf(forNamedCaller);
         this.problem = problem;
         this.readsTags = readsTags;
         this.tags = tags;
@@ -69,12 +72,15 @@ public final class Policy {
         JsonNode statements = policy.path("Statement");
         List<Statement> read = new ArrayList<>();
         List<Statement> forUnknownCaller = new ArrayList<>();
+        List<Statement> forNamedCaller = new ArrayList<>();
         for (JsonNode statement : statements.isArray() ? statements : List.of(statements)) {
             read.add(Statement.of(statement, understood, parser));
-            UnknownCallers.statement(statement)
+            UnknownCallers.statement(statement, false)
                     .ifPresent(kept -> forUnknownCaller.add(Statement.of(kept, understood, parser)));
+            UnknownCallers.statement(statement, true)
+                    .ifPresent(kept -> forNamedCaller.add(Statement.of(kept, understood, parser)));
         }
-        return new Policy(read, forUnknownCaller, parser.problem(), parser.readsTags(), Map.of());
+        return new Policy(read, forUnknownCaller, forNamedCaller, parser.problem(), parser.readsTags(), Map.of());
     }
 
     /** Names the first part of a well-formed policy that Sluice cannot evaluate. */
@@ -105,6 +111,7 @@ public final class Policy {
                 ? new Policy(
                         statements,
                         forUnknownCaller,
+                        forNamedCaller,
                         problem,
                         true,
                         RequestContext.byConditionKey(ConditionKey.RESOURCE_TAG, ofResource))
@@ -112,8 +119,9 @@ public final class Policy {
     }
 
     /** As it applies to work whose creator was not stored: see {@link UnknownCallers}. */
-    public Policy forUnknownCaller() {
-        return new Policy(forUnknownCaller, forUnknownCaller, problem, readsTags, tags);
+    public Policy forUnknownCaller(boolean named) {
+        List<Statement> kept = named ? forNamedCaller : forUnknownCaller;
+        return new Policy(kept, forUnknownCaller, forNamedCaller, problem, readsTags, tags);
     }
 
     /** Evaluates the policy for a request. */

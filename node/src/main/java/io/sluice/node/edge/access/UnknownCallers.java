@@ -19,11 +19,15 @@ final class UnknownCallers {
 
     private UnknownCallers() {}
 
-    /** Empty for a denial from which the creator may be exempt. */
-    static Optional<JsonNode> statement(JsonNode written) {
+    /**
+     * Empty for a denial from which the creator may be exempt.
+     *
+     * @param named whether the creator's ARN is known
+     */
+    static Optional<JsonNode> statement(JsonNode written, boolean named) {
         if (!written.path("Effect").asText().equals("Allow")) {
-            boolean hasExceptions = written.has("NotPrincipal")
-                    || OF_CALLER
+            boolean hasExceptions = (!named && written.has("NotPrincipal"))
+                    || (named ? NEVER_STORED : OF_CALLER)
                             .matcher(written.path("Condition") + " " + written.path("NotResource"))
                             .find();
             return hasExceptions ? Optional.empty() : Optional.of(written);

@@ -220,7 +220,9 @@ public final class WorkPermissions {
         if (own && stored.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Policy> policy = principal.recorded() ? stored : stored.map(Policy::forUnknownCaller);
+        Optional<Policy> policy = principal.recorded()
+                ? stored
+                : stored.map(one -> one.forUnknownCaller(!creator.name().isEmpty()));
         Caller caller = Creators.caller(creator);
         String arn = Arn.of(region, resource);
         Instant now = Instant.ofEpochMilli(clockMillis.getAsLong());

@@ -215,6 +215,16 @@ final class PolicyConditionsTest {
     }
 
     @Test
+    void aDenialByNameHoldsForWorkThatKnowsOnlyItsCreatorsName() {
+        Policy policy = Policy.parse(
+                document("Deny", ALL + ",`Condition`:{`ArnLike`:{`aws:PrincipalArn`:`arn:aws:iam::*:user/ann`}}"));
+        RequestContext send = call("SendMessage", Map.of(), "*");
+
+        assertThat(policy.forUnknownCaller(true).about(send)).isEqualTo(Policy.Finding.DENIED);
+        assertThat(policy.forUnknownCaller(false).about(send)).isEqualTo(Policy.Finding.SILENT);
+    }
+
+    @Test
     void onlyAKeyThatNamesThePermissionReplacesAPolicyThatDeniesIt() {
         String denial = document("Deny", ALL);
 
