@@ -21,15 +21,19 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How this node and the others prove themselves to each other: by the certificates of an authority if one is
  * configured, and otherwise, wherever callers need keys, by a key that they derive from their sealing file.
  *
  * @param tls empty only in development mode
- * @param upgrade empty unless the key is derived
+ * @param upgrade likewise
  */
 record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerSetup.class);
+
     private static final long ASK_MILLIS = 2_000;
 
     /** Creates the sealing file of a single node. */
@@ -53,11 +57,14 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
             PlaintextWindow window = new PlaintextWindow(System::nanoTime);
             PlaintextUpgrade upgrade = new PlaintextUpgrade(config.dataDir(), hasOthers, window);
             if (ofAuthority.isPresent()) {
-                return new PeerSetup(ofAuthority, Optional.empty());
+                // These never use the window. It is closed for good all the same, in case the authority is given up.
+                return new PeerSetup(ofAuthority, Optional.of(upgrade));
             }
             ClusterKey key = new ClusterKey(secret, System::nanoTime);
             if (!upgrade.isDone()) {
                 requireSameKey(members, key, window);
+                LOG.warn("until 'sluice cluster finalize', the ports between nodes are open while a member is down"
+                        + " or runs an earlier release");
             }
             readiness.note(key::mismatch);
             readiness.note(upgrade::notice);

@@ -65,8 +65,7 @@ public final class PlaintextUpgrade {
             LOG.info("nodes must prove themselves to each other from now on");
         } else if (allUpgraded) {
             window.close();
-        } else if (!window.isOpen()) {
-            LOG.warn(NOTICE);
+        } else {
             window.open();
         }
     }
