@@ -11,7 +11,7 @@
 {{- else if kindIs "bool" .Values.clientTls -}}
 {{- if .Values.clientTls }}yes{{ end -}}
 {{- else if and .Values.existingSecret (not (lookup "v1" "Secret" .Release.Namespace .Values.existingSecret)) -}}
-{{- fail (printf "the secret %s is not found. If the chart is rendered without the cluster, it cannot keep its certificates: set tlsSecret, or clientTls=false. Otherwise create the secret first, or set clientTls=true" .Values.existingSecret) -}}
+{{- fail (printf "the secret %s is not found. If the chart is rendered without the cluster, it cannot keep its certificates: set clientTls=false to upgrade a release without TLS, or tlsSecret for a new one. Otherwise create the secret first, or set clientTls=true" .Values.existingSecret) -}}
 {{- else -}}
 {{- $running := include "sluice.runningTls" . | fromYaml -}}
 {{- if or (not $running.exists) $running.certificateFile }}yes{{ end -}}
