@@ -59,8 +59,8 @@ final class PlantedSecrets {
                     .toList()) {
                 try {
                     in(Files.readString(file, ISO_8859_1)).forEach(place -> found.add(file + ": " + place));
-                } catch (NoSuchFileException replaced) {
-                    continue;
+                } catch (NoSuchFileException expected) {
+                    // The running node has replaced it.
                 }
             }
         }

@@ -62,6 +62,7 @@ final class ContractShapesTest {
     /** The same, in what any operation gives. */
     private static final Set<String> OWN_ANSWERS = Set.of(
             "withheld",
+            "creator",
             "replayed",
             "dead_letter",
             "redrive_handle",
