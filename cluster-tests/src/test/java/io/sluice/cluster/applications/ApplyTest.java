@@ -237,6 +237,14 @@ final class ApplyTest {
         assertThat(applied("all.yaml", partial.out)).isEqualTo("nothing to change\n");
     }
 
+    @Test
+    void anEmailAddressThatLooksLikeAVariableGetsNoneOfTheEnvironment() throws IOException {
+        variables.put("TOKEN", "a-secret");
+        String file = "topics: {mails: {subscriptions: [{protocol: email, endpoint: '${TOKEN}@example.com'}]}}";
+
+        assertThat(applied("mails.yaml", file, "--dry-run")).contains("${TOKEN}@example.com");
+    }
+
     private static String policy(String queue) {
         return SLUICE.client().queues().attributes(queue, List.of("All")).getOrDefault("Policy", "");
     }

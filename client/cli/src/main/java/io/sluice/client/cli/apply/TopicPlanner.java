@@ -174,11 +174,13 @@ record TopicPlanner(Plan plan, TopicClient topics, Secrets secrets) {
         }
         subscription.allowOnly("queue", "stream", "firehose", "protocol", "endpoint", "attributes");
         YamlValue endpoint = subscription.member("endpoint");
+        String protocol = subscription.member("protocol").text();
+        // Only a URL has variables. A subscriber may choose an email address that looks like one, and export writes it.
         Target target = new Target(
-                subscription.member("protocol").text(),
-                endpoint.text().startsWith("arn:")
-                        ? plan.localized(endpoint.text())
-                        : secrets.inUrl(endpoint, endpoint.text()));
+                protocol,
+                protocol.startsWith("http")
+                        ? secrets.inUrl(endpoint, endpoint.text())
+                        : endpoint.text().startsWith("arn:") ? plan.localized(endpoint.text()) : endpoint.text());
         Plan.Names names = Map.of("sqs", plan.queues(), "kinesis", plan.streams(), "firehose", plan.deliveryStreams())
                 .get(target.protocol);
         if (names != null) {

@@ -140,6 +140,10 @@ final class Messaging {
                 statements.add(statement);
             }
         }
+        // Only the newer version has variables, and a denial with one must not become plain text.
+        if (second.path("Version").asText().equals("2012-10-17")) {
+            first.set("Version", second.path("Version"));
+        }
         return first.set("Statement", statements);
     }
 }

@@ -225,7 +225,7 @@ public final class Template {
             unread.stream()
                     .filter(path -> path.matches(PROTECTIONS) && !type.endsWith("::Function"))
                     .forEach(path -> droppedProtections.add(
-                            resource.about("its " + path + " would have no effect; to encrypt, use sluice"
+                            resource.about("its " + path + " would have no effect; remove it, and encrypt by sluice"
                                     + " encryption activate, or the bucket's own encryption")));
             Stream<String> beside =
                     Stream.of("Connectors").filter(key -> resource.has(key) && !type.endsWith("::Topic"));

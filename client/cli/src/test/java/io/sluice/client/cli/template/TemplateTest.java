@@ -180,6 +180,22 @@ final class TemplateTest {
     }
 
     @Test
+    void joinedPoliciesKeepTheVersionThatHasVariables() {
+        Translation result = translate("""
+                Resources:
+                  Q: {Type: 'AWS::SQS::Queue', Properties: {QueueName: q}}
+                  A:
+                    Type: AWS::SQS::QueuePolicy
+                    Properties: {Queues: [!Ref Q], PolicyDocument: {Statement: {Effect: Allow}}}
+                  B:
+                    Type: AWS::SQS::QueuePolicy
+                    Properties: {Queues: [!Ref Q], PolicyDocument: {Version: '2012-10-17', Statement: {Effect: Deny}}}
+                """);
+
+        assertThat(file(result).at("/queues/q/attributes/Policy").asText()).contains("Allow", "Deny", "2012-10-17");
+    }
+
+    @Test
     void aSourceIsNeverNamedAfterASkippedResource() {
         assertThatThrownBy(() -> translate("""
                 Resources:
