@@ -53,6 +53,10 @@ final class HeldDeliveriesTest {
     private static final String ADMISSION = """
             {"Effect": "Allow", "Principal": {"Service": "sns.amazonaws.com"}, "Action": "sqs:SendMessage"}
             """;
+    private static final String UNCLEAR_DENIAL = """
+            , {"Effect": "Deny", "Principal": "*", "Action": "*",
+               "Condition": {"StringEquals": {"aws:SourceVpce": "vpce-1"}}}
+            """;
 
     private final Map<String, CatalogReply.Placed> queues = new TreeMap<>();
     private final DeliveryMeters meters = DeliveryMeters.of(new SimpleMeterRegistry());
@@ -198,10 +202,7 @@ final class HeldDeliveriesTest {
         begin("t");
         subscribe(OWN, "sqs", createQueue(OWN, "other"));
         subscribe(OWN, "sqs", createQueue(OWN, "unclear"));
-        setPolicy("unclear", ADMISSION + """
-                , {"Effect": "Deny", "Principal": "*", "Action": "*",
-                   "Condition": {"StringEquals": {"aws:SourceVpce": "vpce-1"}}}
-                """);
+        setPolicy("unclear", ADMISSION + UNCLEAR_DENIAL);
         publish(3);
         assertThat(List.of(stored("other"), stored("unclear"))).containsExactly(3, 0);
 
@@ -211,6 +212,18 @@ final class HeldDeliveriesTest {
 
         assertThat(List.of(stored("other"), stored("unclear"))).containsExactly(3, 3);
         assertThat(meters.dropped().count()).isZero();
+    }
+
+    @Test
+    void anotherAccountsPolicyThatCannotBeEvaluatedKeepsNoLargeBacklog() {
+        checksSubscriptions = true;
+        begin("t");
+        subscribe(OWN, "sqs", createQueue(FOREIGN, "unclear"));
+        setPolicy("unclear", ADMISSION + UNCLEAR_DENIAL);
+        publish(3);
+
+        assertThat(delivery.hasLaggingSubscribers()).isFalse();
+        assertThat(meters.dropped().count()).isEqualTo(3);
     }
 
     private long subscribeWithoutPermission() {

@@ -46,7 +46,7 @@ record ConditionKey(String name, Function<RequestContext, List<String>> inReques
         return isResourceTag() ? tags.getOrDefault(name, List.of()) : inRequest.apply(call);
     }
 
-    /** A service calls within the account of its source, and has no user name. */
+    /** A service calls within an account, but has no user name. */
     private static Optional<Function<RequestContext, List<String>>> ofPrincipal(String name) {
         return Optional.ofNullable(
                 switch (name) {
@@ -66,7 +66,7 @@ record ConditionKey(String name, Function<RequestContext, List<String>> inReques
                         ofService(call -> identity(call).name());
                     case "aws:sourcearn" -> ofService(RequestContext::sourceArn);
                     case "aws:sourceaccount", "aws:sourceowner" ->
-                        ofService(call -> identity(call).account());
+                        ofService(call -> call.sourceArn().split(":", -1)[4]);
                     default -> null;
                 });
     }

@@ -40,10 +40,19 @@ public record RequestContext(
         this(caller, action, arn, owner, now, "");
     }
 
-    /** SNS delivers a message of a topic to a queue or a stream. */
+    /**
+     * SNS delivers a message of a topic to a queue or a stream. It calls within the topic's account, unless a third
+     * account has subscribed the target: that one must not write with the permissions of the topic's.
+     */
     public static RequestContext ofDelivery(
-            String topicArn, String topicAccount, ResourceName target, String targetArn, Instant now) {
-        Identity service = new Identity(topicAccount, "sns.amazonaws.com", "", Scope.EVERYTHING, false);
+            String topicArn,
+            String topicAccount,
+            String subscriber,
+            ResourceName target,
+            String targetArn,
+            Instant now) {
+        String account = subscriber.equals(target.account()) ? topicAccount : subscriber;
+        Identity service = new Identity(account, "sns.amazonaws.com", "", Scope.EVERYTHING, false);
         return new RequestContext(
                 new Caller(service, Optional.empty(), true),
                 target.kind() == ResourceKind.QUEUE ? SEND : PUT,

@@ -222,8 +222,8 @@ public final class ResourceAuthorizer {
         Action action = Action.of(target.kind(), target.kind() == ResourceKind.QUEUE ? "SendMessage" : "PutRecord");
         Instant now = Instant.ofEpochMilli(clockMillis.getAsLong());
         RequestContext write = new RequestContext(call.caller(), action, Arn.of(region, target), target.account(), now);
-        RequestContext delivery =
-                RequestContext.ofDelivery(Arn.of(region, topic), topic.account(), target, write.arn(), now);
+        RequestContext delivery = RequestContext.ofDelivery(
+                Arn.of(region, topic), topic.account(), call.account(), target, write.arn(), now);
         return find.get()
                 .thenCompose(found -> found.map(policies::current)
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))

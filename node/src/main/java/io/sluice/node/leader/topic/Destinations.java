@@ -196,12 +196,16 @@ record Destinations(
 
     /**
      * A denial gives the messages up, as on AWS. Nobody may have meant that of a stored policy which cannot be
-     * evaluated, so they wait until it is rewritten, or the subscription has ended.
+     * evaluated, so they wait until it is rewritten, or the subscription has ended. The topic's owner cannot rewrite
+     * the policy of another account, so only part of the backlog is kept for that.
      */
     private Resolved denied(Transfer transfer, Optional<String> problem) {
-        if (problem.isPresent() && lagging.fullQueues().isSubscribed(transfer.route(), fanout)) {
-            String name = transfer.resource().orElseThrow().name();
-            lagging.retryLater(transfer, "the policy of " + name + " has a part that cannot be evaluated: rewrite it");
+        ResourceName target = transfer.resource().orElseThrow();
+        boolean mayWait = lagging.fullQueues().isSubscribed(transfer.route(), fanout)
+                && (target.account().equals(fanout.account()) || !lagging.addsToLargeBacklog());
+        if (problem.isPresent() && mayWait) {
+            lagging.retryLater(
+                    transfer, "the policy of " + target.name() + " has a part that cannot be evaluated: rewrite it");
             throw ProposeFailure.unknown("a subscriber's policy cannot be evaluated");
         }
         return new Resolved(transfer, Optional.empty(), Optional.empty(), false);

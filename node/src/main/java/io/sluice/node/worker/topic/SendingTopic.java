@@ -87,6 +87,7 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
         RequestContext send = RequestContext.ofDelivery(
                 arn(),
                 settings.account(),
+                subscription.subscriber().owner(),
                 queue,
                 targetArn,
                 Instant.ofEpochMilli(parts.clockMillis().getAsLong()));

@@ -198,7 +198,7 @@ final class PolicyConditionsTest {
             """)
     void aTopicDeliversAsAService(String condition, boolean allowed) {
         RequestContext delivery = RequestContext.ofDelivery(
-                TOPIC, OWNER, new ResourceName(ResourceKind.QUEUE, OWNER, "jobs-ann"), ARN, Instant.EPOCH);
+                TOPIC, OWNER, OWNER, new ResourceName(ResourceKind.QUEUE, OWNER, "jobs-ann"), ARN, Instant.EPOCH);
         Policy policy = Policy.parse(document("Allow", ALL + ",`Condition`:{" + condition + "}"));
 
         assertThat(PolicyEvaluator.allowsService(delivery, policy)).isEqualTo(allowed);
@@ -212,6 +212,22 @@ final class PolicyConditionsTest {
                         + "`Condition`:{`ArnLike`:{`aws:SourceArn`:`arn:aws:s3:::photos`}}",
                 Map.of(),
                 false);
+    }
+
+    @Test
+    void whatAnotherAccountHasSubscribedIsNoCallOfTheTopicsAccount() {
+        RequestContext delivery = RequestContext.ofDelivery(
+                TOPIC,
+                OWNER,
+                "222222222222",
+                new ResourceName(ResourceKind.QUEUE, OWNER, "jobs-ann"),
+                ARN,
+                Instant.EPOCH);
+
+        assertThat(List.of("aws:PrincipalAccount", "aws:SourceAccount"))
+                .map(key -> document("Allow", ALL + ",`Condition`:{`StringEquals`:{`%s`:`%s`}}".formatted(key, OWNER)))
+                .map(document -> PolicyEvaluator.allowsService(delivery, Policy.parse(document)))
+                .containsExactly(false, true);
     }
 
     @Test
