@@ -7,6 +7,7 @@ import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.firehose.format.PlainFormat;
 import io.sluice.node.worker.firehose.format.UserRecord;
+import io.sluice.node.worker.outbound.EchoedSecrets;
 import io.sluice.node.worker.outbound.HttpResult;
 import java.io.IOException;
 import java.net.URI;
@@ -74,7 +75,8 @@ public record HttpTarget(
                 .equals(plan.id());
         return confirmed
                 ? Optional.empty()
-                : Optional.of(response.describe(url) + " without the requestId" + errorMessage(response));
+                : Optional.of(response.describe(url) + " without the requestId"
+                        + errorMessage(EchoedSecrets.of(url, headers.get()).removeFrom(response)));
     }
 
     /** The protocol's field for the endpoint's reason, as one line. */

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /** The secrets of a request. An error page may quote them, and responses are stored and shown. */
-record EchoedSecrets(List<String> secrets) {
+public record EchoedSecrets(List<String> secrets) {
     /** A shorter text would also be found by chance. */
     private static final int CHARS_MIN = 8;
 
-    static EchoedSecrets of(URI url, Map<String, String> headers) {
+    public static EchoedSecrets of(URI url, Map<String, String> headers) {
         List<String> secrets = new ArrayList<>();
         for (String secret : UrlSecrets.of(url.toString())) {
             secrets.add(secret);
@@ -33,7 +33,7 @@ record EchoedSecrets(List<String> secrets) {
         return new EchoedSecrets(secrets);
     }
 
-    HttpResult removeFrom(HttpResult result) {
+    public HttpResult removeFrom(HttpResult result) {
         String body = result.body();
         for (String secret : secrets) {
             body = body.replace(secret, UrlSecrets.MASK);

@@ -121,7 +121,7 @@ public final class HttpPoster implements HttpClient, AutoCloseable {
         // The body of a success is data, such as the messages of a remote queue, and must stay as it is.
         return new Call(
                 call.result()
-                        .thenApply(result -> result.status() / 100 == 2
+                        .thenApply(result -> result.status() / 100 == 2 && !result.functionError()
                                 ? result
                                 : EchoedSecrets.of(url, headers).removeFrom(result)),
                 call.written(),
