@@ -46,15 +46,15 @@ record ConditionKey(String name, Function<RequestContext, List<String>> inReques
         return isResourceTag() ? tags.getOrDefault(name, List.of()) : inRequest.apply(call);
     }
 
-    /** A service calls within an account, but has no user name. */
+    /** A service calls as a user of an account, who has the name of the service. */
     private static Optional<Function<RequestContext, List<String>>> ofPrincipal(String name) {
         return Optional.ofNullable(
                 switch (name) {
                     case "aws:principalarn" -> always(call -> identity(call).arn());
                     case "aws:principalaccount" -> always(call -> identity(call).account());
-                    case "aws:userid" -> ofUser(Identity::userId);
+                    case "aws:userid" -> always(call -> identity(call).userId());
                     case "aws:username" ->
-                        call -> call.isFromService() || identity(call).isRole()
+                        call -> identity(call).isRole()
                                 ? List.of()
                                 : List.of(identity(call).name());
                     case "aws:principaltype" ->
@@ -77,7 +77,7 @@ record ConditionKey(String name, Function<RequestContext, List<String>> inReques
                     case "aws:resourceaccount" -> always(RequestContext::owner);
                     case "aws:requestedregion" -> always(call -> call.arn().split(":", 5)[3]);
                     // No service here calls another with the credentials of its own caller.
-                    case "aws:viaawsservice" -> always(call -> false);
+                    case "aws:viaawsservice" -> call -> call.isFromService() ? List.of() : List.of("false");
                     case "aws:sourceip" ->
                         call -> call.caller()
                                 .address()
@@ -93,10 +93,6 @@ record ConditionKey(String name, Function<RequestContext, List<String>> inReques
 
     private static Function<RequestContext, List<String>> always(Function<RequestContext, Object> value) {
         return call -> List.of(value.apply(call).toString());
-    }
-
-    private static Function<RequestContext, List<String>> ofUser(Function<Identity, String> value) {
-        return call -> call.isFromService() ? List.of() : List.of(value.apply(identity(call)));
     }
 
     private static Function<RequestContext, List<String>> ofService(Function<RequestContext, String> value) {

@@ -194,7 +194,8 @@ final class PolicyConditionsTest {
             `Bool`:{`aws:SecureTransport`:true,`aws:PrincipalIsAWSService`:true}; true
             `StringEquals`:{`aws:PrincipalServiceName`:`sns.amazonaws.com`}; true
             `StringEquals`:{`aws:PrincipalAccount`:`111111111111`}; true
-            `StringLike`:{`aws:username`:`*`}; false
+            `StringEquals`:{`aws:username`:`sns.amazonaws.com`}; true
+            `Bool`:{`aws:ViaAWSService`:false}; false
             """)
     void aTopicDeliversAsAService(String condition, boolean allowed) {
         RequestContext delivery = RequestContext.ofDelivery(
