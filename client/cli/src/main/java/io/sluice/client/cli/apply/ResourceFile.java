@@ -77,6 +77,9 @@ public final class ResourceFile {
         if (!translation.droppedProtections().isEmpty() && !isInDevelopmentMode(client)) {
             omissions.addAll(translation.droppedProtections());
         }
+        if (!translation.encryptedStreams().isEmpty() && !acceptsEncryption(client)) {
+            omissions.addAll(translation.encryptedStreams());
+        }
         omissions.forEach(omission -> options.err().println("not supported: " + noEcho.hiddenIn(omission)));
         if (!omissions.isEmpty() && !templateOptions.allowsOmissions()) {
             throw new CommandFailure(
@@ -93,6 +96,16 @@ public final class ResourceFile {
         try {
             return client.admin().cluster().awsAccess().equals("DEVELOPMENT");
         } catch (SluiceException.Rejected denied) {
+            return false;
+        }
+    }
+
+    /** One key encrypts all of a cluster's data, so what it says of a queue holds for streams. Every caller may ask. */
+    private static boolean acceptsEncryption(SluiceClient client) {
+        try {
+            var unused = client.definitions().checkQueue("any", Map.of("SqsManagedSseEnabled", "true"), Map.of());
+            return true;
+        } catch (SluiceException.Rejected refused) {
             return false;
         }
     }

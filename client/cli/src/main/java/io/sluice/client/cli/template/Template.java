@@ -36,7 +36,8 @@ public final class Template {
             + "|FilterPolicyScope|RawMessageDelivery|DeliveryPolicy)|DeliveryStatusLogging|DataProtectionPolicy"
             + "|StreamEncryption|DesiredShardLevelMetrics|WarmThroughputMiBps";
 
-    private static final String PROTECTIONS = ".*(StreamEncryption|EncryptionConfiguration|DataProtectionPolicy).*";
+    private static final String ENCRYPTION_AT_REST = "(Delivery)?StreamEncryption.*";
+    private static final String PROTECTIONS = ".*(EncryptionConfiguration(?!Input)|DataProtectionPolicy).*";
 
     private final Stack stack;
     private final Resources resources;
@@ -45,6 +46,7 @@ public final class Template {
     private final EventSources sources;
     private final Subscriptions subscriptions;
     private final List<String> droppedProtections = new ArrayList<>();
+    private final List<String> encryptedStreams = new ArrayList<>();
     private final Set<Value> translated = new HashSet<>();
 
     /** Skipped resources that have their note. */
@@ -118,6 +120,7 @@ public final class Template {
                 resources.notes,
                 resources.omissions,
                 droppedProtections,
+                encryptedStreams,
                 resources.generatedNames,
                 outputs);
     }
@@ -224,9 +227,11 @@ public final class Template {
                     .forEach(path -> resources.omit(resource, "Sluice lacks the property " + path));
             unread.stream()
                     .filter(path -> path.matches(PROTECTIONS) && !type.endsWith("::Function"))
-                    .forEach(path -> droppedProtections.add(
-                            resource.about("its " + path + " would have no effect; remove it, and encrypt by sluice"
-                                    + " encryption activate, or the bucket's own encryption")));
+                    .forEach(path -> droppedProtections.add(resource.about("its " + path + " would have no effect")));
+            unread.stream()
+                    .filter(path -> path.matches(ENCRYPTION_AT_REST))
+                    .forEach(path -> encryptedStreams.add(resource.about("its " + path
+                            + " would have no effect; have the operator run sluice encryption activate")));
             Stream<String> beside =
                     Stream.of("Connectors").filter(key -> resource.has(key) && !type.endsWith("::Topic"));
             noteUnread(resource, Stream.concat(unread.stream().filter(harmful.negate()), beside));

@@ -17,6 +17,7 @@ import org.yaml.snakeyaml.nodes.Node;
  * @param notes one line for each thing that is skipped or changed without harm
  * @param omissions one line for each thing that is skipped although messages depend on it
  * @param droppedProtections one line for each skipped encryption or masking, which only development may do without
+ * @param encryptedStreams one line for each stream or delivery stream that needs the cluster's encryption at rest
  * @param generatedNames by logical id
  */
 public record Translation(
@@ -29,6 +30,7 @@ public record Translation(
         List<String> notes,
         List<String> omissions,
         List<String> droppedProtections,
+        List<String> encryptedStreams,
         Map<String, String> generatedNames,
         Map<String, String> outputs) {
 

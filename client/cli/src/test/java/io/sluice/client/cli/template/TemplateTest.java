@@ -390,18 +390,19 @@ final class TemplateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Kinesis::Stream                 | StreamEncryption: {EncryptionType: KMS, KeyId: k}              | 1
-            SNS::Topic                      | DataProtectionPolicy: {Name: n}                                | 1
-            KinesisFirehose::DeliveryStream | $bucket}, DeliveryStreamEncryptionConfigurationInput: {}       | 1
-            KinesisFirehose::DeliveryStream | $bucket, EncryptionConfiguration: {KMSEncryptionConfig: {}}}   | 1
-            KinesisFirehose::DeliveryStream | $bucket, EncryptionConfiguration: {NoEncryptionConfig: none}}  | 0
+            Kinesis::Stream                 | StreamEncryption: {EncryptionType: KMS, KeyId: k}              | 0 | 1
+            SNS::Topic                      | DataProtectionPolicy: {Name: n}                                | 1 | 0
+            KinesisFirehose::DeliveryStream | $bucket}, DeliveryStreamEncryptionConfigurationInput: {}       | 0 | 1
+            KinesisFirehose::DeliveryStream | $bucket, EncryptionConfiguration: {KMSEncryptionConfig: {}}}   | 1 | 0
+            KinesisFirehose::DeliveryStream | $bucket, EncryptionConfiguration: {NoEncryptionConfig: none}}  | 0 | 0
             """)
-    void aDroppedProtectionIsNamed(String type, String properties, int count) {
+    void aProtectionThatMayNotHappenIsNamed(String type, String properties, int dropped, int encrypted) {
         Translation result = translate("Resources: {R: {Type: 'AWS::%s', Properties: {%s}}}"
                 .formatted(type, properties)
                 .replace("$bucket", "S3DestinationConfiguration: {BucketARN: 'arn:aws:s3:::b'"));
 
-        assertThat(result.droppedProtections()).hasSize(count);
+        assertThat(result.droppedProtections()).hasSize(dropped);
+        assertThat(result.encryptedStreams()).hasSize(encrypted);
     }
 
     @ParameterizedTest
