@@ -49,13 +49,13 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
         }
         Path file = AccessSetup.sealingFile(config).orElseThrow();
         try {
-            boolean hasOthers = requireSealingFile(config, formerMembers);
+            requireSealingFile(config, formerMembers);
             if (config.access().sealingFile().isEmpty()) {
                 SecretFiles.createIfMissing(file, "", new SecureRandom());
             }
             byte[] secret = SecretSeal.secretOfNodes(file);
             PlaintextWindow window = new PlaintextWindow(System::nanoTime);
-            PlaintextUpgrade upgrade = new PlaintextUpgrade(config.dataDir(), hasOthers, window);
+            PlaintextUpgrade upgrade = new PlaintextUpgrade(config.dataDir(), hasOthers(config, formerMembers), window);
             if (ofAuthority.isPresent()) {
                 // These never use the window. It is closed for good all the same, in case the authority is given up.
                 return new PeerSetup(ofAuthority, Optional.of(upgrade));
@@ -76,14 +76,17 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
         }
     }
 
-    /** Refuses a node with access keys that has other members and no sealing file. Returns whether it has others. */
-    static boolean requireSealingFile(NodeConfig config, FormerMembers formerMembers) throws StartException {
-        boolean hasOthers = config.cluster().members().size() > 1
+    private static boolean hasOthers(NodeConfig config, FormerMembers formerMembers) {
+        return config.cluster().members().size() > 1
                 || formerMembers.read().size() > 1
                 || MembersFile.read(config.dataDir())
                         .filter(stored -> stored.members().size() > 1)
                         .isPresent();
-        if (hasOthers
+    }
+
+    /** Refuses a node with access keys that has other members and no sealing file. */
+    static void requireSealingFile(NodeConfig config, FormerMembers formerMembers) throws StartException {
+        if (hasOthers(config, formerMembers)
                 && config.access().sealingFile().isEmpty()
                 && AccessSetup.sealingFile(config).filter(Files::notExists).isPresent()) {
             throw new StartException(
@@ -93,7 +96,6 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
                             + " If no node has one, create it once: (umask 077; openssl rand -base64 32 > sealing.key)",
                     null);
         }
-        return hasOthers;
     }
 
     /**

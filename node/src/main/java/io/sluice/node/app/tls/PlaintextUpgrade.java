@@ -62,7 +62,7 @@ public final class PlaintextUpgrade {
         }
         if (finalized) {
             finish();
-            LOG.info("nodes must prove themselves to each other from now on");
+            LOG.info("the upgrade is finalized: the ports between nodes always ask for a certificate");
         } else if (allUpgraded) {
             window.close();
         } else {
