@@ -196,14 +196,11 @@ record Destinations(
 
     /**
      * A denial gives the messages up, as on AWS. Nobody may have meant that of a stored policy which cannot be
-     * evaluated, so they wait until it is rewritten, or the subscription has ended. The topic's owner cannot rewrite
-     * the policy of another account, so only part of the backlog is kept for that.
+     * evaluated, so they wait until it is rewritten.
      */
     private Resolved denied(Transfer transfer, Optional<String> problem) {
         ResourceName target = transfer.resource().orElseThrow();
-        boolean mayWait = lagging.fullQueues().isSubscribed(transfer.route(), fanout)
-                && (target.account().equals(fanout.account()) || !lagging.addsToLargeBacklog());
-        if (problem.isPresent() && mayWait) {
+        if (problem.isPresent() && lagging.keepsFor(transfer.route(), target.account(), fanout)) {
             lagging.retryLater(
                     transfer, "the policy of " + target.name() + " has a part that cannot be evaluated: rewrite it");
             throw ProposeFailure.unknown("a subscriber's policy cannot be evaluated");

@@ -80,9 +80,14 @@ final class LaggingSubscribers {
         archiveOnly = true;
     }
 
-    /** Whether a subscriber that waits for this round would keep a backlog that has reached half of its limit. */
-    boolean addsToLargeBacklog() {
-        return backlogLarge && !archiveOnly;
+    /**
+     * Whether the topic keeps this round's messages for a subscriber that a policy refuses. Ending a subscription must
+     * free its topic. And another account must not make the topic refuse its publishers, so it gets only half of the
+     * backlog.
+     */
+    boolean keepsFor(Fanout.Route route, String account, Fanout fanout) {
+        return fullQueues.isSubscribed(route, fanout)
+                && (account.equals(fanout.account()) || !backlogLarge || archiveOnly);
     }
 
     /** Whether a route has no earlier messages to get, and its queue was not full. */

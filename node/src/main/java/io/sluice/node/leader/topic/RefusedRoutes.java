@@ -47,7 +47,8 @@ record RefusedRoutes(Fanout fanout, TabletId home, LaggingSubscribers lagging, E
             Fanout.Route route = routes.get(i);
             Optional<String> refusal = refusals.get(i);
             Transfer transfer = new Transfer(route, route.resource(), false, opened);
-            if (refusal.isPresent() && mayWait(route)) {
+            if (refusal.isPresent()
+                    && lagging.keepsFor(route, route.subscription().subscriber().owner(), fanout)) {
                 lagging.retryLater(transfer, refusal.get());
                 waits = true;
             } else if (refusal.isPresent()) {
@@ -58,14 +59,5 @@ record RefusedRoutes(Fanout fanout, TabletId home, LaggingSubscribers lagging, E
             throw ProposeFailure.unknown("the topic's policy refuses a subscriber");
         }
         return passedOver;
-    }
-
-    /**
-     * Ending a subscription must free its topic. And to withdraw another account's permission must not end in refusals
-     * of the topic's publishers, so only part of the backlog is kept for such a subscriber.
-     */
-    private boolean mayWait(Fanout.Route route) {
-        boolean own = route.subscription().subscriber().owner().equals(fanout.account());
-        return lagging.fullQueues().isSubscribed(route, fanout) && (own || !lagging.addsToLargeBacklog());
     }
 }
