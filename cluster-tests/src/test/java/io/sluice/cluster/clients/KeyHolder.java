@@ -2,14 +2,24 @@ package io.sluice.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
+import io.sluice.api.v1.ConsumerGroupServiceGrpc;
+import io.sluice.api.v1.CreateQueueRequest;
 import io.sluice.api.v1.GetQueueAttributesRequest;
+import io.sluice.api.v1.ListPipesRequest;
+import io.sluice.api.v1.PutRecordRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.RegisterStreamConsumerRequest;
+import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.api.v1.SetQueueAttributesRequest;
+import io.sluice.api.v1.StreamPipe;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscribeToShardRequest;
 import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.ClientConfig;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.Transports;
 import io.sluice.client.transport.CallFailure;
@@ -69,6 +79,65 @@ final class KeyHolder implements AutoCloseable {
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
                 .credentialsProvider(() -> AwsBasicCredentials.create(key.keyId(), key.secret()))
                 .build();
+    }
+
+    String createQueue(String name) {
+        return call(
+                        QueueServiceGrpc.getCreateQueueMethod(),
+                        CreateQueueRequest.newBuilder().setQueueName(name).build())
+                .getQueueUrl();
+    }
+
+    void setAttribute(String queue, String name, String value) {
+        call(
+                QueueServiceGrpc.getSetQueueAttributesMethod(),
+                SetQueueAttributesRequest.newBuilder()
+                        .setQueueUrl(queue)
+                        .putAttributes(name, value)
+                        .build());
+    }
+
+    void send(String queue) {
+        call(
+                QueueServiceGrpc.getSendMessageMethod(),
+                SendMessageRequest.newBuilder()
+                        .setQueueUrl(queue)
+                        .setMessageBody("text")
+                        .build());
+    }
+
+    String createStream(String name) {
+        client.streams().createStream(name, 1);
+        client.streams().setOnDemand(name, true);
+        return client.streams().describe(name).arn();
+    }
+
+    void put(String stream) {
+        call(
+                StreamServiceGrpc.getPutRecordMethod(),
+                PutRecordRequest.newBuilder()
+                        .setStreamName(stream)
+                        .setPartitionKey("k")
+                        .setData(ByteString.copyFromUtf8("text"))
+                        .build());
+    }
+
+    String register(String stream, String name) {
+        return call(
+                        StreamServiceGrpc.getRegisterStreamConsumerMethod(),
+                        RegisterStreamConsumerRequest.newBuilder()
+                                .setStreamArn(stream)
+                                .setConsumerName(name)
+                                .build())
+                .getConsumer()
+                .getConsumerArn();
+    }
+
+    StreamPipe pipe(PipeClient.Source source) {
+        var request =
+                ListPipesRequest.newBuilder().setStreamName(source.stream()).setSourceQueueName(source.queue());
+        return call(ConsumerGroupServiceGrpc.getListPipesMethod(), request.build())
+                .getPipes(0);
     }
 
     int visible(String queue) {

@@ -3,8 +3,6 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.protobuf.ByteString;
-import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.CreateDeliveryStreamRequest;
 import io.sluice.api.v1.CreateQueueRequest;
 import io.sluice.api.v1.CreateStreamQueueRequest;
@@ -12,20 +10,15 @@ import io.sluice.api.v1.DeleteDeliveryStreamRequest;
 import io.sluice.api.v1.DeleteStreamQueueRequest;
 import io.sluice.api.v1.DescribeStreamQueueRequest;
 import io.sluice.api.v1.FirehoseServiceGrpc;
-import io.sluice.api.v1.ListPipesRequest;
 import io.sluice.api.v1.ListSchedulesRequest;
 import io.sluice.api.v1.PublishRequest;
-import io.sluice.api.v1.PutRecordRequest;
 import io.sluice.api.v1.PutResourcePolicyRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.ReceiveQueueRecordsRequest;
 import io.sluice.api.v1.Recurrence;
-import io.sluice.api.v1.RegisterStreamConsumerRequest;
 import io.sluice.api.v1.ScheduleMessageRequest;
-import io.sluice.api.v1.SendMessageRequest;
-import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.api.v1.StartMessageMoveTaskRequest;
-import io.sluice.api.v1.StreamPipe;
 import io.sluice.api.v1.StreamQueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscribeRequest;
@@ -81,7 +74,7 @@ final class WorkPermissionsTest {
 
     @Test
     void aHandlerOutlivesItsKeyAndStopsAtADenialOfItsCreator() throws IOException {
-        createQueue("work-jobs");
+        owner.createQueue("work-jobs");
         PipeClient.Source source = PipeClient.Source.ofQueue("work-jobs");
         try (TestHandler handler = TestHandler.started(request -> TestHandler.Response.OK)) {
             var pipe = PipeClient.Definition.toHandler("work", HttpHandler.at(handler.url()));
@@ -92,66 +85,66 @@ final class WorkPermissionsTest {
                      "Condition": {"NotIpAddress": {"aws:SourceIp": "127.0.0.0/8"}}},
                     {"Effect": "Deny", "Principal": "*", "Action": "sqs:DeleteMessage",
                      "Condition": {"Bool": {"aws:SecureTransport": "false"}}}""");
-            awaitQuiet(() -> pipe(source).getLastError().isEmpty());
-            send("work-jobs");
+            awaitQuiet(() -> owner.pipe(source).getLastError().isEmpty());
+            owner.send("work-jobs");
             awaitTrue(() -> handler.requests().size() == 1);
-            assertThat(pipe(source).getCreator()).isEqualTo(leaver.arn);
+            assertThat(owner.pipe(source).getCreator()).isEqualTo(leaver.arn);
 
             setQueuePolicy("work-jobs", denial("sqs:ReceiveMessage"));
-            awaitTrue(() -> pipe(source).getLastError().contains("sqs:ReceiveMessage to " + leaver.arn));
-            send("work-jobs");
+            awaitTrue(() -> owner.pipe(source).getLastError().contains("sqs:ReceiveMessage to " + leaver.arn));
+            owner.send("work-jobs");
             awaitQuiet(() -> handler.requests().size() == 1);
 
             owner.client.pipes().update(source, pipe);
             awaitTrue(() -> handler.requests().size() == 2
-                    && pipe(source).getLastError().isEmpty());
-            assertThat(pipe(source).getCreator()).isEqualTo(owner.arn);
+                    && owner.pipe(source).getLastError().isEmpty());
+            assertThat(owner.pipe(source).getCreator()).isEqualTo(owner.arn);
             owner.client.pipes().delete(source, "work");
         }
     }
 
     @Test
     void aPipeToAQueueKeepsItsPosition() {
-        createStream("work-piped");
-        createQueue("work-piped");
+        owner.createStream("work-piped");
+        owner.createQueue("work-piped");
         PipeClient.Source source = PipeClient.Source.ofStream("work-piped");
         leaver.client.pipes().create(source, PipeClient.Definition.toQueue("copy", "work-piped"));
         leaver.deleteKey();
 
         setQueuePolicy("work-piped", denial("sqs:SendMessage"));
-        awaitTrue(() -> pipe(source).getLastError().contains("sqs:SendMessage"));
-        put("work-piped");
-        awaitQuiet(() -> visible("work-piped") == 0);
+        awaitTrue(() -> owner.pipe(source).getLastError().contains("sqs:SendMessage"));
+        owner.put("work-piped");
+        awaitQuiet(() -> owner.visible("work-piped") == 0);
 
         setQueuePolicy("work-piped", "");
-        awaitTrue(
-                () -> visible("work-piped") == 1 && pipe(source).getLastError().isEmpty());
+        awaitTrue(() -> owner.visible("work-piped") == 1
+                && owner.pipe(source).getLastError().isEmpty());
         owner.client.pipes().delete(source, "copy");
     }
 
     @Test
     void aRecordWaitsWhileItsDeadLetterQueueRefusesThePipe() throws IOException {
-        createStream("work-failing");
-        createQueue("work-failed");
+        owner.createStream("work-failing");
+        owner.createQueue("work-failed");
         PipeClient.Source source = PipeClient.Source.ofStream("work-failing");
         try (TestHandler handler = TestHandler.started(request -> new TestHandler.Response(422, ""))) {
             HttpHandler once = HttpHandler.at(handler.url()).withMaxAttempts(1).withDeadLetterQueue("work-failed");
             leaver.client.pipes().create(source, PipeClient.Definition.toHandler("fails", once));
             leaver.deleteKey();
             setQueuePolicy("work-failed", denial("sqs:SendMessage"));
-            put("work-failing");
-            awaitTrue(() -> pipe(source).getLastError().contains("sqs:SendMessage"));
-            assertThat(visible("work-failed")).isZero();
+            owner.put("work-failing");
+            awaitTrue(() -> owner.pipe(source).getLastError().contains("sqs:SendMessage"));
+            assertThat(owner.visible("work-failed")).isZero();
 
             setQueuePolicy("work-failed", "");
-            awaitTrue(() -> visible("work-failed") == 1);
+            awaitTrue(() -> owner.visible("work-failed") == 1);
             owner.client.pipes().delete(source, "fails");
         }
     }
 
     @Test
     void theResourcesOnAStreamStopAtADenialOfItsRecords() {
-        String stream = createStream("work-read");
+        String stream = owner.createStream("work-read");
         var onStream = CreateStreamQueueRequest.newBuilder().setQueueName("work-read");
         onStream.addStreamConfigurationListBuilder().setStreamArn(stream);
         String queue = leaver.call(StreamQueueServiceGrpc.getCreateQueueMethod(), onStream.build())
@@ -186,7 +179,7 @@ final class WorkPermissionsTest {
 
         setStreamPolicy(stream, denial("kinesis:GetRecords"));
         awaitTrue(() -> errors.get().allMatch(error -> error.contains("kinesis:GetRecords")));
-        put("work-read");
+        owner.put("work-read");
         awaitQuiet(() -> received.getAsInt() == 0);
 
         setStreamPolicy(stream, denial("kinesis:PutRecord"));
@@ -206,7 +199,7 @@ final class WorkPermissionsTest {
 
     @Test
     void theSchedulesOfAnotherAccountNeedItsPermission() {
-        String url = createQueue("work-inbox");
+        String url = owner.createQueue("work-inbox");
         setQueuePolicy("work-inbox", permission("sqs:ScheduleMessage"));
         var later = ScheduleMessageRequest.newBuilder().setQueueUrl(url).setMessageBody("tick");
         long dueMillis = System.currentTimeMillis() + 5_000;
@@ -239,7 +232,7 @@ final class WorkPermissionsTest {
                 later.setScheduleId("own").setAtTimestamp(dueMillis + 1).build());
         leaver.deleteKey();
 
-        awaitQuiet(() -> visible("work-inbox") == 1);
+        awaitQuiet(() -> owner.visible("work-inbox") == 1);
         assertThat(owner.call(
                                 QueueServiceGrpc.getListSchedulesMethod(),
                                 ListSchedulesRequest.newBuilder()
@@ -251,18 +244,18 @@ final class WorkPermissionsTest {
                         && schedule.getLastError().contains("sqs:ScheduleMessage"));
 
         setQueuePolicy("work-inbox", permission("sqs:ScheduleMessage"));
-        awaitTrue(() -> visible("work-inbox") == 4);
+        awaitTrue(() -> owner.visible("work-inbox") == 4);
     }
 
     @Test
     void aMoveWaitsWhileItsDestinationDeniesIt() {
-        createQueue("work-dead");
-        createQueue("work-live");
-        setAttribute(
+        owner.createQueue("work-dead");
+        owner.createQueue("work-live");
+        owner.setAttribute(
                 "work-live",
                 "RedrivePolicy",
                 "{\"deadLetterTargetArn\": \"%s\", \"maxReceiveCount\": 1}".formatted(arn("sqs", OWN, "work-dead")));
-        IntStream.range(0, 8).forEach(i -> send("work-dead"));
+        IntStream.range(0, 8).forEach(i -> owner.send("work-dead"));
         var start = StartMessageMoveTaskRequest.newBuilder()
                 .setSourceArn(arn("sqs", OWN, "work-dead"))
                 .setDestinationArn(arn("sqs", OWN, "work-live"))
@@ -282,7 +275,42 @@ final class WorkPermissionsTest {
         assertThat(move.get().creator()).isEqualTo(leaver.arn);
 
         setQueuePolicy("work-live", "");
-        awaitTrue(() -> visible("work-live") == 8);
+        awaitTrue(() -> owner.visible("work-live") == 8);
+    }
+
+    @Test
+    void aMoveWaitsWhileAFormerSourceDeniesIt() {
+        String redrive =
+                "{\"deadLetterTargetArn\": \"%s\", \"maxReceiveCount\": 1}".formatted(arn("sqs", OWN, "work-letters"));
+        owner.createQueue("work-letters");
+        for (String source : List.of("work-present", "work-former")) {
+            owner.createQueue(source);
+            owner.setAttribute(source, "RedrivePolicy", redrive);
+        }
+        owner.send("work-former");
+        var receive =
+                ReceiveMessageRequest.newBuilder().setQueueUrl("work-former").setVisibilityTimeout(0);
+        awaitTrue(() -> {
+            owner.call(QueueServiceGrpc.getReceiveMessageMethod(), receive.build());
+            return owner.visible("work-letters") == 1;
+        });
+        owner.setAttribute("work-former", "RedrivePolicy", "");
+        setQueuePolicy("work-former", denial("sqs:SendMessage"));
+        awaitQuiet(() -> owner.visible("work-former") == 0);
+
+        var start = StartMessageMoveTaskRequest.newBuilder().setSourceArn(arn("sqs", OWN, "work-letters"));
+        leaver.call(QueueServiceGrpc.getStartMessageMoveTaskMethod(), start.build());
+        leaver.deleteKey();
+        awaitTrue(() -> owner.client
+                .queues()
+                .listMoves(start.getSourceArn(), 1)
+                .getFirst()
+                .failureReason()
+                .contains("work-former does not allow sqs:SendMessage"));
+        awaitQuiet(() -> owner.visible("work-former") == 0);
+
+        setQueuePolicy("work-former", "");
+        awaitTrue(() -> owner.visible("work-former") == 1);
     }
 
     @Test
@@ -357,26 +385,15 @@ final class WorkPermissionsTest {
 
     @Test
     void aSubscriptionToAShardEndsWithItsKeyOrItsPermission() {
-        String stream = createStream("work-pushed");
-        CompletableFuture<Void> ofLeaver = leaver.subscribe(register(stream, "one"));
+        String stream = owner.createStream("work-pushed");
+        CompletableFuture<Void> ofLeaver = leaver.subscribe(owner.register(stream, "one"));
         leaver.deleteKey();
         assertThat(ofLeaver).succeedsWithin(Cluster.HEALTHY_WITHIN);
 
-        String consumer = register(stream, "two");
+        String consumer = owner.register(stream, "two");
         CompletableFuture<Void> ofOwner = owner.subscribe(consumer);
         setStreamPolicy(consumer, denial("kinesis:SubscribeToShard").replace(leaver.arn, owner.arn));
         assertThat(ofOwner).succeedsWithin(Cluster.HEALTHY_WITHIN);
-    }
-
-    private String register(String stream, String name) {
-        return owner.call(
-                        StreamServiceGrpc.getRegisterStreamConsumerMethod(),
-                        RegisterStreamConsumerRequest.newBuilder()
-                                .setStreamArn(stream)
-                                .setConsumerName(name)
-                                .build())
-                .getConsumer()
-                .getConsumerArn();
     }
 
     private static void awaitTrue(Callable<Boolean> condition) {
@@ -407,16 +424,7 @@ final class WorkPermissionsTest {
     }
 
     private void setQueuePolicy(String queue, String statements) {
-        setAttribute(queue, "Policy", policy(statements));
-    }
-
-    private void setAttribute(String queue, String name, String value) {
-        owner.call(
-                QueueServiceGrpc.getSetQueueAttributesMethod(),
-                SetQueueAttributesRequest.newBuilder()
-                        .setQueueUrl(queue)
-                        .putAttributes(name, value)
-                        .build());
+        owner.setAttribute(queue, "Policy", policy(statements));
     }
 
     private void setStreamPolicy(String arn, String statement) {
@@ -427,48 +435,5 @@ final class WorkPermissionsTest {
                         .setResourceArn(arn)
                         .setPolicy(policy)
                         .build());
-    }
-
-    private String createQueue(String name) {
-        return owner.call(
-                        QueueServiceGrpc.getCreateQueueMethod(),
-                        CreateQueueRequest.newBuilder().setQueueName(name).build())
-                .getQueueUrl();
-    }
-
-    private String createStream(String name) {
-        owner.client.streams().createStream(name, 1);
-        owner.client.streams().setOnDemand(name, true);
-        return owner.client.streams().describe(name).arn();
-    }
-
-    private void send(String queue) {
-        owner.call(
-                QueueServiceGrpc.getSendMessageMethod(),
-                SendMessageRequest.newBuilder()
-                        .setQueueUrl(queue)
-                        .setMessageBody("text")
-                        .build());
-    }
-
-    private void put(String stream) {
-        owner.call(
-                StreamServiceGrpc.getPutRecordMethod(),
-                PutRecordRequest.newBuilder()
-                        .setStreamName(stream)
-                        .setPartitionKey("k")
-                        .setData(ByteString.copyFromUtf8("text"))
-                        .build());
-    }
-
-    private int visible(String queue) {
-        return owner.visible(queue);
-    }
-
-    private StreamPipe pipe(PipeClient.Source source) {
-        var request =
-                ListPipesRequest.newBuilder().setStreamName(source.stream()).setSourceQueueName(source.queue());
-        return owner.call(ConsumerGroupServiceGrpc.getListPipesMethod(), request.build())
-                .getPipes(0);
     }
 }

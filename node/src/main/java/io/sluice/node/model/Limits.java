@@ -176,6 +176,9 @@ public final class Limits {
     /** Message groups with skipped messages that a selective move remembers during one pass. */
     public static final int PASSED_GROUPS_MAX = 100;
 
+    /** Sources that a move without a destination remembers. With more of them it is slower. */
+    public static final int MOVE_SOURCES_MAX = 1_000;
+
     /** Names of destination queues remembered per selective move, so that it can be undone. */
     public static final int PICK_TARGETS_MAX = 100;
 

@@ -119,7 +119,7 @@ final class CodecGoldenTest {
             MoveRow row = new MoveRow(
                     state,
                     new MoveRow.Terms(Optional.empty(), 0, 0, 0, Optional.empty()),
-                    new MoveRow.Progress(0, 0, 0),
+                    new MoveRow.Progress(0, 0, 0, List.of()),
                     "",
                     Optional.empty());
             add(text, row, QueueTables.MOVES.rows().encode(row));

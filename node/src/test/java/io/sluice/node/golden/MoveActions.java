@@ -10,6 +10,7 @@ import io.sluice.node.command.QueueCommand.Redrive;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
+import io.sluice.node.model.Creator;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.MessageIdentity;
@@ -83,7 +84,7 @@ final class MoveActions {
                                         Long.MAX_VALUE,
                                         line.find("where").orElse(""),
                                         Optional.of(selection))),
-                        Optional.empty()));
+                        line.find("by").map(user -> new Creator("000000000000", user, "", "", "", ""))));
             case "move-picked" ->
                 Optional.of(new QueueCommand.MoveSelected(
                         queues.apply(line.text("queue")),

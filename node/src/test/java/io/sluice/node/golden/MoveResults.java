@@ -26,7 +26,7 @@ final class MoveResults {
     }
 
     String move(MoveEntry move) {
-        return "move %d %s to '%s' at %d/s since %s: %d of %d%s%s%n"
+        return "move %d %s to '%s' at %d/s since %s: %d of %d%s%s%s%n"
                 .formatted(
                         move.number(),
                         move.state(),
@@ -36,7 +36,8 @@ final class MoveResults {
                         move.moved(),
                         move.toMove(),
                         move.failure().isEmpty() ? "" : ", " + move.failure(),
-                        move.selection().map(this::picking).orElse(""));
+                        move.selection().map(this::picking).orElse(""),
+                        move.sources().isEmpty() ? "" : ", returns to " + move.sources());
     }
 
     String picking(SelectiveMove selection) {

@@ -1,7 +1,6 @@
 package io.sluice.node.edge.creator;
 
 import io.sluice.node.cluster.routing.Router;
-import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
@@ -13,7 +12,6 @@ import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.model.Creator;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -136,11 +134,10 @@ public final class WorkPermissions {
     public CompletableFuture<Optional<String>> ofMove(MoveEntry move, LocatedResource source) {
         String account = source.name().account();
         Principal principal = Principal.of(move.creator(), account);
-        return either(
-                refusal(principal, source, RECEIVE, DELETE),
-                move.destination().isEmpty()
-                        ? ofSendsToSources(principal, source.id(), "")
-                        : ofSend(principal, new ResourceName(ResourceKind.QUEUE, account, move.destination())));
+        List<String> targets = move.destination().isEmpty() ? move.sources() : List.of(move.destination());
+        return targets.stream()
+                .map(target -> ofSend(principal, new ResourceName(ResourceKind.QUEUE, account, target)))
+                .reduce(refusal(principal, source, RECEIVE, DELETE), WorkPermissions::either);
     }
 
     /**
@@ -162,30 +159,6 @@ public final class WorkPermissions {
         return policies.of(new LocatedResource(name, topic, tablet))
                 .thenApply(read -> read.or(() -> Policy.of(text, Map.of())))
                 .thenApply(policy -> judge(Principal.of(subscriber), name, policy, BE_NOTIFIED, keys));
-    }
-
-    /** A move without a destination sends to any queue whose dead letters it finds. */
-    private CompletableFuture<Optional<String>> ofSendsToSources(
-            Principal principal, ResourceId deadLetters, String after) {
-        return router.query(
-                        TabletId.CATALOG,
-                        new CatalogQuery.ListSources(deadLetters, after, Limits.PAGE_MAX),
-                        System.nanoTime() + ASK_NANOS)
-                .thenCompose(reply -> {
-                    if (!(reply instanceof CatalogReply.Names page)) {
-                        return NO_REFUSAL;
-                    }
-                    return page.names().stream()
-                            .map(name -> ofSend(principal, name))
-                            .reduce(
-                                    page.more()
-                                            ? ofSendsToSources(
-                                                    principal,
-                                                    deadLetters,
-                                                    page.names().getLast().name())
-                                            : NO_REFUSAL,
-                                    WorkPermissions::either);
-                });
     }
 
     /** A missing queue refuses nothing: the work reports that by itself. */

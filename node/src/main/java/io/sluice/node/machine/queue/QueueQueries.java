@@ -109,7 +109,8 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                                 row.moved(),
                                 row.failure(),
                                 row.selection(),
-                                row.terms().creator())));
+                                row.terms().creator(),
+                                row.state().isUnderWay() ? row.progress().sources() : List.of())));
         return new QueueReply.Moves(moves);
     }
 

@@ -6,7 +6,9 @@ import io.sluice.node.model.Creator;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.browse.MoveState;
 import io.sluice.node.model.queue.browse.SelectiveMove;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A task that moves messages out of a queue.
@@ -40,11 +42,12 @@ public record MoveRow(
      * @param moved messages that have arrived
      * @param underWay messages in the outbox that the target tablet has not yet accepted
      * @param paidMillis log time until which the rate is used up
+     * @param sources the queues to which it may return dead letters, see {@link #mayReturnTo}
      */
-    public record Progress(long moved, long underWay, long paidMillis) {}
+    public record Progress(long moved, long underWay, long paidMillis, List<String> sources) {}
 
     public static MoveRow begin(Terms terms, Optional<SelectiveMove> selection) {
-        return new MoveRow(MoveState.RUNNING, terms, new Progress(0, 0, terms.startedMillis), "", selection);
+        return new MoveRow(MoveState.RUNNING, terms, new Progress(0, 0, terms.startedMillis, List.of()), "", selection);
     }
 
     public Optional<Destination> destination() {
@@ -92,7 +95,25 @@ public record MoveRow(
 
     /** Adds to the arrived messages and to those in the outbox. */
     public MoveRow counted(long arrived, long left, long paidUntilMillis) {
-        Progress further = new Progress(progress.moved + arrived, progress.underWay + left, paidUntilMillis);
+        Progress further =
+                new Progress(progress.moved + arrived, progress.underWay + left, paidUntilMillis, progress.sources);
+        return new MoveRow(state, terms, further, failure, selection);
+    }
+
+    /**
+     * Whether a step may return a dead letter to its source. Only the leader can read that queue's policy, and it does
+     * so before each step for the sources in this row. So a step that meets another source only adds it to the row.
+     */
+    public boolean mayReturnTo(String source) {
+        return terms.creator.isEmpty() || terms.destination.isPresent() || progress.sources.contains(source);
+    }
+
+    /** Copy with a further source, which takes the place of the oldest if there are too many. */
+    public MoveRow withSource(String source) {
+        List<String> sources = Stream.concat(progress.sources.stream(), Stream.of(source))
+                .skip(progress.sources.size() < Limits.MOVE_SOURCES_MAX ? 0 : 1)
+                .toList();
+        Progress further = new Progress(progress.moved, progress.underWay, progress.paidMillis, sources);
         return new MoveRow(state, terms, further, failure, selection);
     }
 

@@ -287,7 +287,8 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                                         false,
                                         List.of("orders"),
                                         SelectivePass.first(BrowseCursor.END, 0))),
-                        Optional.empty()));
+                        Optional.empty(),
+                        List.of()));
         return new QueueReply.MoveStarted(number);
     }
 
@@ -392,7 +393,8 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                         move.moved(),
                         failure,
                         selection,
-                        Optional.empty()));
+                        Optional.empty(),
+                        List.of()));
     }
 
     Reply moves() {

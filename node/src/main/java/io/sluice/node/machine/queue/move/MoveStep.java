@@ -29,6 +29,7 @@ public final class MoveStep {
     private long arrived;
     private long left;
     private String failure = "";
+    private Optional<String> newSource = Optional.empty();
 
     public MoveStep(QueueLedger ledger, MessageRemoval removal, ApplyContext context, long number) {
         this.ledger = ledger;
@@ -52,7 +53,10 @@ public final class MoveStep {
         while (arrived + left < most && bytesLeft > 0 && !context.cleanup().isExhausted() && moveOne(row)) {
             // The condition does the work.
         }
-        MoveRow counted = row.counted(arrived, left, paidMillis + Moves.costMillis(row, arrived + left));
+        MoveRow counted = newSource
+                .map(row::withSource)
+                .orElse(row)
+                .counted(arrived, left, paidMillis + Moves.costMillis(row, arrived + left));
         MoveRow after = failure.isEmpty() ? Moves.ended(counted, removal.available()) : counted.failed(failure);
         Moves.put(ledger.queue(), number, after, context);
     }
@@ -73,6 +77,10 @@ public final class MoveStep {
         boolean itself = to.get().queue().equals(ledger.queue());
         if (itself) {
             failure = Moves.NO_DESTINATION;
+            return false;
+        }
+        if (!row.mayReturnTo(to.get().name())) {
+            newSource = Optional.of(to.get().name());
             return false;
         }
         if (Moves.isChannelFull(to.get(), context.tx())) {

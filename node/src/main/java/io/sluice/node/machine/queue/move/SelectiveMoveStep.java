@@ -37,10 +37,11 @@ public final class SelectiveMoveStep {
     private long arrived;
     private long left;
 
-    /** Whether the outbox channel is full, or the entry may move no more. */
+    /** Whether the outbox channel is full, the entry may move no more, or the next source is new. */
     private boolean mustWait;
 
     private String failure = "";
+    private Optional<String> newSource = Optional.empty();
     private final List<String> targets = new ArrayList<>();
 
     public SelectiveMoveStep(QueueLedger ledger, MessageRemoval removal, ApplyContext context, long number) {
@@ -104,7 +105,10 @@ public final class SelectiveMoveStep {
             }
             tried++;
         }
-        MoveRow counted = row.counted(arrived, left, paidMillis(row) + Moves.costMillis(row, arrived + left))
+        MoveRow counted = newSource
+                .map(row::withSource)
+                .orElse(row)
+                .counted(arrived, left, paidMillis(row) + Moves.costMillis(row, arrived + left))
                 .picking(after(command, selection, skipped, tried - 1));
         MoveRow after = failure.isEmpty() ? Moves.ended(counted, removal.available()) : counted.failed(failure);
         Moves.put(ledger.queue(), number, after, context);
@@ -142,7 +146,7 @@ public final class SelectiveMoveStep {
                     selection.scanned() + last,
                     false,
                     targets,
-                    pass.waiting(nowMillis + Limits.OUTBOX_CHANNEL_RETRY_MILLIS));
+                    newSource.isPresent() ? pass : pass.waiting(nowMillis + Limits.OUTBOX_CHANNEL_RETRY_MILLIS));
         }
         SelectiveMove on = new SelectiveMove(
                 selection.filter(), command.next(), selection.scanned() + command.scanned(), false, targets, pass);
@@ -167,6 +171,11 @@ public final class SelectiveMoveStep {
         boolean itself = to.get().queue().equals(ledger.queue());
         if (itself) {
             failure = Moves.NO_DESTINATION;
+            return;
+        }
+        if (!row.mayReturnTo(to.get().name())) {
+            newSource = Optional.of(to.get().name());
+            mustWait = true;
             return;
         }
         if (Moves.isChannelFull(to.get(), context.tx()) || context.cleanup().isExhausted()) {

@@ -2,6 +2,7 @@ package io.sluice.node.model.queue.browse;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Creator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param moved messages that have arrived
  * @param failure empty unless the task failed
  * @param selection filter and progress of a selective move; absent if the task moves all messages
+ * @param sources the queues to which the task returns messages, as far as it has met them; empty once it has ended
  */
 public record MoveEntry(
         long number,
@@ -24,7 +26,8 @@ public record MoveEntry(
         long moved,
         String failure,
         @Proto("picking") Optional<SelectiveMove> selection,
-        Optional<Creator> creator) {
+        Optional<Creator> creator,
+        List<String> sources) {
     /** A task that moves all messages. */
     public MoveEntry(
             long number,
@@ -45,6 +48,7 @@ public record MoveEntry(
                 moved,
                 failure,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 }
