@@ -93,7 +93,7 @@ final class UpgradeWithKeysTest {
         new Operator(cluster).run("cluster finalize");
         for (NodeProcess node : cluster.nodes()) {
             await().atMost(Cluster.HEALTHY_WITHIN)
-                    .until(() -> Files.readString(node.log()).contains("nodes must prove themselves"));
+                    .until(() -> Files.readString(node.log()).contains("always ask for a certificate"));
         }
 
         first.kill();
