@@ -31,7 +31,8 @@ go build -C paced-sender -buildvcs=false -o "$target/paced-sender" .
 python3 -m pip install --quiet --upgrade --target "$target/python" 'async-kinesis[dynamodb]==3.0.1'
 
 ../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target/binder" "$plugin:copy-dependencies"
-javac -proc:none -cp "$target/binder/*" -d "$target/binder" BinderConsumer.java
+# The binder's Spring reads no class files of a later Java.
+javac --release 17 -proc:none -cp "$target/binder/*" -d "$target/binder" BinderConsumer.java
 
 if [[ ! -d $target/debezium-server ]]; then
     ../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target" "$plugin:copy" \
