@@ -10,6 +10,7 @@ import io.sluice.client.StartPosition;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Directories;
+import io.sluice.cluster.harness.Leaders;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.RaftLogs;
@@ -71,7 +72,12 @@ final class SegmentFilesTest {
         assertThat(Metrics.of(cluster).sum("sluice_snapshot_fetched_bytes_total") / RECORD_BYTES)
                 .isBetween(MISSED - 1.0, 2.0 * MISSED);
 
+        // Only the leader's reads meet its damage, so the balancer must not give the lead to the returned node.
         NodeProcess leader = cluster.leader();
+        List<NodeProcess> others =
+                cluster.nodes().stream().filter(node -> node != leader).toList();
+        others.forEach(node -> Leaders.drain(cluster, node, true));
+        Leaders.gather(cluster, leader);
         List<Path> damaged = segments(leader);
         Files.delete(damaged.get(0));
         Files.write(damaged.get(1), new byte[(int) Files.size(damaged.get(1))]);
@@ -85,6 +91,7 @@ final class SegmentFilesTest {
                         damaged.get(0).getFileName().toString(),
                         damaged.get(1).getFileName().toString());
 
+        others.forEach(node -> Leaders.drain(cluster, node, false));
         client.streams().deleteStream(STREAM);
         for (NodeProcess node : cluster.nodes()) {
             eventually(() -> segments(node).isEmpty());
