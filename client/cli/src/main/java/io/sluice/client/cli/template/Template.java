@@ -227,7 +227,8 @@ public final class Template {
                     .forEach(path -> resources.omit(resource, "Sluice lacks the property " + path));
             unread.stream()
                     .filter(path -> path.matches(PROTECTIONS) && !type.endsWith("::Function"))
-                    .forEach(path -> droppedProtections.add(resource.about("its " + path + " would have no effect")));
+                    .forEach(path -> droppedProtections.add(resource.about(
+                            "its " + path + " would have no effect; remove it, and protect the data outside Sluice")));
             unread.stream()
                     .filter(path -> path.matches(ENCRYPTION_AT_REST))
                     .forEach(path -> encryptedStreams.add(resource.about("its " + path
