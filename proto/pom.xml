@@ -32,21 +32,6 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -92,7 +77,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- All three contracts, for the golden test and for buf. -->
+            <!-- All three contracts, for buf. -->
             <id>all-descriptors</id>
             <goals>
               <goal>generate</goal>

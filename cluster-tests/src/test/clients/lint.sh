@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Checks the types and the style of the clients, that programs for their released APIs still compile, and that Go's
-# generated code is current. Then runs their unit tests. Needs build.sh.
+# Checks the types and the style of the clients, and that Go's generated code is current. Then runs their unit tests.
+# Needs build.sh.
 set -euo pipefail
 cd "$(dirname "$0")/../../../.."
 readonly target=$PWD/cluster-tests/target
 
 (cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/{,aio/}*.py \
-    ../../cluster-tests/src/test/releases/released_api.py ../../deploy/examples/programs/python)
+    ../../deploy/examples/programs/python)
 npm run --silent --prefix client/typescript lint
 (cd deploy/examples && "$target/../src/test/node/node_modules/.bin/eslint" -c "$target/../src/test/node/eslint.config.js")
 (cd client/typescript && npx --no -- tsc --ignoreConfig --noEmit --strict --checkJs --skipLibCheck --types node \

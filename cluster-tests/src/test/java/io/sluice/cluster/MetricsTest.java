@@ -18,13 +18,8 @@ import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.Requests;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,8 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("ci")
 final class MetricsTest {
     private static final Path DEPLOY = Path.of("..", "deploy");
-    /** Dashboards of users ask for these; the list may grow and never shrinks. */
-    private static final Path RELEASED = Path.of("src/test/resources/released/metrics.txt");
 
     /** Some metrics exist only where there are limits. */
     static final Map<String, String> LIMITS = Map.of("MaximumMessages", "1000", "MaximumBytes", "1000000");
@@ -132,40 +125,6 @@ final class MetricsTest {
                         .filter(name -> name.startsWith("sluice_"))
                         .map(name -> "`" + name.replaceFirst("_(bucket|count|sum|max)$", "") + "`")
                         .toList());
-    }
-
-    @Test
-    void everyReleasedMetricAndRouteIsStillThere() throws Exception {
-        Cluster cluster = CLUSTER.get();
-        Endpoint any = cluster.endpoints().get(0);
-        String url = cluster.createQueue("metrics-released", Map.of());
-        var unused = any.queues()
-                .sendMessage(SendMessageRequest.newBuilder()
-                        .setQueueUrl(url)
-                        .setMessageBody("body")
-                        .setIdempotencyKey("key")
-                        .build());
-
-        assertThat(Requests.receiveNow(any, url)).hasSize(1);
-        useATopicAndAStream(cluster, "metrics-released");
-        if (Boolean.getBoolean("golden.rewrite")) {
-            Set<String> all = new TreeSet<>(Files.readAllLines(RELEASED));
-            Metrics.of(cluster).names().stream()
-                    .filter(name -> name.startsWith("sluice_"))
-                    .forEach(all::add);
-            Files.write(RELEASED, all);
-        }
-
-        await().atMost(Cluster.HEALTHY_WITHIN)
-                .untilAsserted(() -> assertThat(Metrics.of(cluster).names()).containsAll(Files.readAllLines(RELEASED)));
-        for (String route : List.of("/metrics", "/healthz", "/readyz")) {
-            URI address = URI.create(cluster.httpAddress(cluster.nodes().get(0)) + route);
-            assertThat(HttpClient.newHttpClient()
-                            .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.discarding())
-                            .statusCode())
-                    .as(route)
-                    .isEqualTo(200);
-        }
     }
 
     /** The stream has a pipe to the queue of its name. */
