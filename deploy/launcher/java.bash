@@ -6,10 +6,8 @@ if [[ $launcher == "$root/lib/launcher" ]]; then
     node_jar=$root/lib/node/sluice-node.jar
     cli_jar=$root/lib/client/sluice-cli.jar
     usual_data=${XDG_DATA_HOME:-${HOME:-}/.local/share}/sluice
-    if ((EUID == 0)); then # root loads no classes from a folder of another user, not even after sudo -E
-        usual_data=~root/.local/share/sluice
-        [[ ! -O /var/lib/sluice || ! -d /var/lib/sluice/n1 ]] || usual_data=/var/lib/sluice # a cluster of release 0.1.0
-    fi
+    # Root loads no classes from a folder of another user, not even after sudo -E.
+    ((EUID != 0)) || usual_data=~root/.local/share/sluice
     archives=$root/lib/archives # only the image has them; elsewhere the release may be read-only
     [[ -d $archives ]] || archives=$usual_data
 else
