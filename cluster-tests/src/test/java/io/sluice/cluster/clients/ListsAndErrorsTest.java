@@ -32,7 +32,7 @@ final class ListsAndErrorsTest {
                 .untilAsserted(() -> assertThat(operator.run(kind + " list --long"))
                         .containsPattern("^NAME +BACKLOG +BYTES +AGE +RATE\n")
                         .containsPattern("(?m)^listed +" + backlog + " +[\\d.]+ \\w*B .*/s$"));
-        assertThat(operator.run(kind + " list")).contains("listed").doesNotContain("BACKLOG");
+        assertThat(operator.run(kind + " list").lines()).contains("listed").noneMatch(line -> line.contains(" "));
     }
 
     @Test

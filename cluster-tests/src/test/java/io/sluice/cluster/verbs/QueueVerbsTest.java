@@ -39,7 +39,7 @@ final class QueueVerbsTest {
 
         assertThat(operator.json("queue list").findValuesAsText("name"))
                 .containsSequence("verbs-listed-a", "verbs-listed-b");
-        assertThat(operator.run("queue list")).startsWith("NAME").contains("verbs-listed-a  ");
+        assertThat(operator.run("queue list").lines()).containsSequence("verbs-listed-a", "verbs-listed-b");
         operator.run("queue set verbs-listed-a VisibilityTimeout=5");
         assertThat(attribute("verbs-listed-a", "VisibilityTimeout")).isEqualTo("5");
 

@@ -50,19 +50,10 @@ final class HelpTest {
         assertThat(help("stream", "set", "--help")).contains("Settings:", "local-retention: ");
     }
 
-    @Test
-    void whatCanBeDescribedCanBeShown() {
-        assertThat(verbs(Main.commandLine(Map.of()).getCommandSpec()))
-                .filteredOn(verb -> verb.name().matches("describe|show"))
-                .isNotEmpty()
-                .allSatisfy(verb -> assertThat(verb.names()).containsExactlyInAnyOrder("describe", "show"));
-    }
-
     private static Stream<CommandSpec> verbs(CommandSpec command) {
         return command.subcommands().isEmpty()
                 ? Stream.of(command)
                 : command.subcommands().values().stream()
-                        .distinct()
                         .map(CommandLine::getCommandSpec)
                         .filter(below -> !below.usageMessage().hidden())
                         .flatMap(HelpTest::verbs);

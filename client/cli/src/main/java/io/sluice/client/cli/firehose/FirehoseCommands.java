@@ -130,11 +130,7 @@ public final class FirehoseCommands implements Runnable {
         }
     }
 
-    @Command(
-            name = "show",
-            aliases = "describe",
-            mixinStandardHelpOptions = true,
-            description = "Shows the settings of one.")
+    @Command(name = "show", mixinStandardHelpOptions = true, description = "Shows the settings of one.")
     static final class Show extends Named {
         @Override
         public Integer call() {

@@ -144,14 +144,13 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
             return cluster.run((client, out) -> {
                 List<String> urls = client.queues().listQueues(prefix);
                 List<String> names = urls.stream().map(Output::name).toList();
-                out.print(() -> object(urls), () -> list.text(client, "queue", names, () -> table(urls)));
+                out.print(() -> object(urls), () -> list.text(client, "queue", names));
             });
         }
     }
 
     @Command(
             name = "describe",
-            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows the attributes and counters of a queue.")
     static final class Describe implements Callable<Integer> {

@@ -206,11 +206,7 @@ public final class ScheduleCommands implements Runnable {
         }
     }
 
-    @Command(
-            name = "show",
-            aliases = "describe",
-            mixinStandardHelpOptions = true,
-            description = "Shows a schedule and its message.")
+    @Command(name = "show", mixinStandardHelpOptions = true, description = "Shows a schedule and its message.")
     static final class Show implements Callable<Integer> {
         @Mixin
         private Cluster cluster;

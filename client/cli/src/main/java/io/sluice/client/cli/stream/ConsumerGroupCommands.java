@@ -81,7 +81,6 @@ final class ConsumerGroupCommands implements Runnable {
 
     @Command(
             name = "describe",
-            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows members, and the owner, checkpoint and lag of each shard.")
     static final class Describe implements Callable<Integer> {

@@ -98,7 +98,6 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
 
     @Command(
             name = "describe",
-            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows the settings and the size of a stream.")
     static final class Describe implements Callable<Integer> {
@@ -173,9 +172,7 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
         public Integer call() {
             return cluster.run((client, out) -> {
                 List<String> all = client.streams().listStreams();
-                out.print(
-                        () -> Map.of("streams", all),
-                        () -> list.text(client, "stream", all, () -> String.join("\n", all)));
+                out.print(() -> Map.of("streams", all), () -> list.text(client, "stream", all));
             });
         }
     }

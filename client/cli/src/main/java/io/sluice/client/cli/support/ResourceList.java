@@ -8,11 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Picocli mixin for the lists of queues, topics and streams: people get one table, and scripts the plain list. */
+/** Picocli mixin for the lists of queues, topics and streams: people get a table, and scripts a name on each line. */
 public final class ResourceList {
     private static final List<String> HEAD = List.of("NAME", "BACKLOG", "BYTES", "AGE", "RATE");
     private static final String UNKNOWN = "?";
@@ -27,16 +26,16 @@ public final class ResourceList {
                     + " A stream's backlog is that of its slowest consumer group.")
     private boolean detailed;
 
-    /** Returns the table for these names, or {@code plain} if it is not wanted or the cluster has no figures. */
-    public String text(SluiceClient client, String kind, List<String> names, Supplier<String> plain) {
+    /** Returns the table for these names, or only the names if it is not wanted or the figures cannot be had. */
+    public String text(SluiceClient client, String kind, List<String> names) {
         if (!detailed) {
-            return plain.get();
+            return String.join("\n", names);
         }
         Map<String, ResourceSummary> summaries = new HashMap<>();
         try {
             client.overview().summaries(kind).forEach(summary -> summaries.put(summary.getName(), summary));
         } catch (SluiceException unavailable) {
-            return plain.get();
+            return String.join("\n", names);
         }
         return Output.table(
                 HEAD, names.stream().map(name -> row(name, summaries.get(name))).toList());

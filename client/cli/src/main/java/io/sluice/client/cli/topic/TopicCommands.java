@@ -100,7 +100,6 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
 
     @Command(
             name = "describe",
-            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows the attributes of a topic, its size, and how many messages wait for delivery.")
     static final class Describe implements Callable<Integer> {
@@ -190,9 +189,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
                 List<String> names = all.stream()
                         .map(arn -> arn.substring(arn.lastIndexOf(':') + 1))
                         .toList();
-                out.print(
-                        () -> Map.of("topics", all),
-                        () -> list.text(client, "topic", names, () -> String.join("\n", all)));
+                out.print(() -> Map.of("topics", all), () -> list.text(client, "topic", names));
             });
         }
     }
