@@ -1,10 +1,11 @@
 package io.sluice.node.worker.handler;
 
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.stream.group.HandlerSecrets;
 import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.worker.handler.HandlerRule.UrlState;
 import io.sluice.node.worker.handler.RequestFormat.ItemKey;
 import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.outbound.HttpClient;
@@ -14,7 +15,6 @@ import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.Sink;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -25,34 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/**
- * Posts batches to the URLs of a handler, and decides whose fault a failure is. An item uses up an attempt only if it
- * fails alone or the handler names it, and the URL's {@link AttemptBudget} agrees. Confined to the pipe's executor.
- */
+/** Posts batches to the URLs of a handler, and lets {@link HandlerRule} judge each result. Confined to its executor. */
 public final class HandlerSink<T> implements Sink<T> {
-    private static final long HOLD_MILLIS_MIN = 1_000;
-    private static final long HOLD_MILLIS_MAX = TimeUnit.MINUTES.toMillis(5);
-
-    /** A failure that uses up no attempt hides its item for so long, so that the next calls get other ones. */
-    private static final long SPARED_MILLIS = 30_000;
-
-    /** A search ends at a good item only if several calls fail by chance, which stand for so many failed items. */
-    private static final int FAILURES_OF_A_WRONG_SEARCH = 16;
-
-    private static final int GATEWAY_TIMEOUT = 504;
-
-    /** With this status a handler says that an item is bad, and that the handler itself is well. */
-    private static final int UNPROCESSABLE = 422;
-
     private final PipeContext context;
     private final HttpCalls calls;
     private final HandlerSettings settings;
     private final RequestFormat<T> format;
     private final WebhookSignature signature;
-    private final List<HandlerUrl> urls = new ArrayList<>();
+    private final List<Url> urls = new ArrayList<>();
     private final FailedItems failed = new FailedItems();
     private final Set<HttpClient.Call> running = new LinkedHashSet<>();
 
@@ -62,19 +43,29 @@ public final class HandlerSink<T> implements Sink<T> {
     /** Whether the node had no room for a call since the last tick. */
     private boolean resting;
 
-    /** A call whose response is awaited. It refers to no payload, because a call can take half an hour. */
-    private record Posted(HandlerUrl url, HandlerUrl.Call call, List<ItemKey> items) {
-        String first() {
-            return items.get(0).id();
+    /** One URL, with its running calls. At most one of those is a trial call. */
+    private static final class Url {
+        private final URI address;
+        private UrlState state;
+        private int running;
+        private boolean trialRuns;
+
+        Url(URI address, UrlState state) {
+            this.address = address;
+            this.state = state;
         }
 
-        List<String> ids(Outcome outcome, Outcome.Result result) {
-            return IntStream.range(0, items.size())
-                    .filter(i -> outcome.results().get(i) == result)
-                    .mapToObj(i -> items.get(i).id())
-                    .toList();
+        int room(long nowNanos) {
+            return state.room(running, trialRuns, nowNanos);
+        }
+
+        boolean isFailing() {
+            return state.pace().failing();
         }
     }
+
+    /** A call whose response is awaited. It refers to no payload, because a call can take half an hour. */
+    private record Posted(Url url, String id, List<ItemKey> items, boolean trial, long beganNanos) {}
 
     public HandlerSink(
             PipeContext context,
@@ -88,15 +79,15 @@ public final class HandlerSink<T> implements Sink<T> {
         this.format = format;
         this.signature = new WebhookSignature(Base64.getDecoder().decode(secrets.signingKey()));
         this.itemsMax = settings.batchSize();
-        secrets.urls()
-                .forEach(url -> urls.add(new HandlerUrl(URI.create(url), settings.concurrency(), context.nowNanos())));
+        UrlState fresh = UrlState.fresh(settings.concurrency(), context.nowNanos());
+        secrets.urls().forEach(url -> urls.add(new Url(URI.create(url), fresh)));
     }
 
     @Override
     public int room() {
         long nowNanos = context.nowNanos();
         int room = 0;
-        for (HandlerUrl url : urls) {
+        for (Url url : urls) {
             room += url.room(nowNanos);
         }
         return resting ? 0 : Math.min(room, calls.room());
@@ -115,7 +106,7 @@ public final class HandlerSink<T> implements Sink<T> {
     @Override
     public CompletableFuture<Outcome> deliver(List<T> items, Runnable sent) {
         List<ItemKey> keys = items.stream().map(format::key).toList();
-        int sendable = failed.sendable(keys);
+        int sendable = failed.sendable(ids(keys));
         itemsMax = Math.min(settings.batchSize(), 2 * (sendable < keys.size() ? sendable : itemsMax));
         RequestFormat.Request request;
         try {
@@ -129,17 +120,20 @@ public final class HandlerSink<T> implements Sink<T> {
     }
 
     private CompletableFuture<Outcome> post(RequestFormat.Request request, List<ItemKey> items, Runnable sent) {
-        HandlerUrl url = nextUrl();
+        Url url = nextUrl();
+        String id = idOf(items);
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
-        headers.putAll(signature.headers(idOf(items), context.nowMillis(), request.body()));
-        Optional<HttpClient.Call> begun = calls.post(url.url(), headers, request.body(), settings.timeout());
+        headers.putAll(signature.headers(id, context.nowMillis(), request.body()));
+        Optional<HttpClient.Call> begun = calls.post(url.address, headers, request.body(), settings.timeout());
         if (begun.isEmpty()) {
             resting = true;
             return CompletableFuture.completedFuture(
                     Outcome.returned(items.size(), "other calls hold the node's memory or connections"));
         }
         HttpClient.Call call = begun.get();
-        Posted posted = new Posted(url, url.begin(context.nowNanos()), items);
+        Posted posted = new Posted(url, id, items, url.isFailing(), context.nowNanos());
+        url.running++;
+        url.trialRuns |= posted.trial();
         running.add(call);
         var unused = call.written().thenRun(sent);
         return call.result()
@@ -157,9 +151,9 @@ public final class HandlerSink<T> implements Sink<T> {
     }
 
     /** The URLs take turns. One has room, because the loop has asked. */
-    private HandlerUrl nextUrl() {
+    private Url nextUrl() {
         long nowNanos = context.nowNanos();
-        HandlerUrl url =
+        Url url =
                 urls.stream().filter(one -> one.room(nowNanos) > 0).findFirst().orElseThrow();
         urls.remove(url);
         urls.add(url);
@@ -176,139 +170,45 @@ public final class HandlerSink<T> implements Sink<T> {
         return "batch-" + all.hash().toString().substring(0, 32);
     }
 
+    private static List<String> ids(List<ItemKey> items) {
+        return Lists.transform(items, ItemKey::id);
+    }
+
     private Outcome outcome(Posted posted, HttpResult result) {
+        Url url = posted.url();
+        url.running--;
+        url.trialRuns &= !posted.trial();
         long nowNanos = context.nowNanos();
-        int count = posted.items().size();
+        long tookMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - posted.beganNanos());
         if (result.end() == HttpResult.End.ABANDONED) {
-            posted.call().end();
             resting = true;
             // Without a problem, this node has closed the call.
-            return Outcome.cutOff(
-                    count,
-                    result.problem(),
-                    result.problem().isEmpty()
-                            ? Math.max(
-                                    0,
-                                    settings.timeout().toMillis()
-                                            - posted.call().millisUntil(nowNanos))
-                            : 0);
+            long leftMillis = result.problem().isEmpty() ? settings.timeout().toMillis() - tookMillis : 0;
+            return Outcome.cutOff(posted.items().size(), result.problem(), Math.max(0, leftMillis));
         }
-        if (result.end() == HttpResult.End.COMPLETE && result.status() / 100 == 2) {
-            boolean ofLambda = format.isLambda()
-                    || LambdaResponses.isOfAFunction(posted.url().url(), result);
-            return answered(
-                    posted, result, ofLambda ? LambdaResponses.read(result, posted.items()) : Outcome.delivered(count));
-        }
-        String error = result.describe(posted.url().url());
-        if (result.end() == HttpResult.End.NOT_SENT) {
-            posted.call().gotNoConnection(nowNanos);
-            return Outcome.returned(count, error);
-        }
-        return (isOverloaded(result) ? failed.refused(posted.first(), nowNanos) : Optional.<Duration>empty())
-                .map(time -> refused(posted, result, time))
-                .orElseGet(() -> answered(posted, result, Outcome.failed(count, error, result.body())));
+        EndedCall call = new EndedCall(
+                posted.id(),
+                ids(posted.items()),
+                result,
+                reported(posted, result),
+                tookMillis,
+                posted.trial(),
+                url.running,
+                urls.stream().anyMatch(other -> !other.equals(url) && !other.isFailing()),
+                nowNanos);
+        HandlerRule.Next next = HandlerRule.next(url.state, failed, call);
+        url.state = next.url();
+        failed.store(next.items(), next.searches());
+        return next.outcome();
     }
 
-    /** The items stay away for longer each time, so that others get the next calls. */
-    private Outcome refused(Posted posted, HttpResult result, Duration refusedFor) {
-        posted.call().refused(posted.first(), context.nowNanos());
-        if (result.retryAfterMillis() > 0) {
-            posted.url().pause(result.retryAfterMillis(), context.nowNanos());
+    private Outcome reported(Posted posted, HttpResult result) {
+        URI address = posted.url().address;
+        if (result.end() != HttpResult.End.COMPLETE || result.status() / 100 != 2) {
+            return Outcome.failed(posted.items().size(), result.describe(address), result.body());
         }
-        long holdMillis = Math.max(result.retryAfterMillis(), refusedFor.toMillis()) + HOLD_MILLIS_MIN;
-        return Outcome.postponed(
-                posted.items().size(), result.describe(posted.url().url()), Math.min(HOLD_MILLIS_MAX, holdMillis));
-    }
-
-    private Outcome answered(Posted posted, HttpResult result, Outcome outcome) {
-        if (outcome.count(Outcome.Result.DELIVERED) == 0) {
-            return charged(posted, result, whollyFailed(posted, result, outcome));
-        }
-        List<String> failedBefore = posted.call().succeeded();
-        Outcome charged = charged(posted, result, outcome);
-        for (String id : posted.ids(outcome, Outcome.Result.DELIVERED)) {
-            if (failed.delivered(id)) {
-                posted.url().attempts().record(0, FAILURES_OF_A_WRONG_SEARCH, context.nowNanos());
-            }
-        }
-        if (posted.url().attempts().blamesItems()) {
-            failedBefore.forEach(failed::markBad);
-            posted.ids(outcome, Outcome.Result.FAILED).forEach(failed::markBad);
-        }
-        return charged;
-    }
-
-    /** Postpones the failed items that are not to use up an attempt. */
-    private Outcome charged(Posted posted, HttpResult result, Outcome outcome) {
-        long nowNanos = context.nowNanos();
-        AttemptBudget attempts = posted.url().attempts();
-        List<String> doubtful = posted.ids(outcome, Outcome.Result.FAILED).stream()
-                .filter(id -> !isBad(posted.url(), id, result))
-                .toList();
-        int unexpected = 0;
-        for (String id : doubtful) {
-            unexpected += failed.failedWith(id, result.status()) ? 1 : 0;
-        }
-        attempts.record(outcome.count(Outcome.Result.DELIVERED), unexpected, nowNanos);
-        if (doubtful.isEmpty() || (!posted.url().isFailing() && attempts.blamesItems())) {
-            return outcome;
-        }
-        Set<String> spared =
-                doubtful.stream().filter(id -> !attempts.trySpend(nowNanos)).collect(Collectors.toSet());
-        List<Outcome.Result> results = IntStream.range(0, posted.items().size())
-                .mapToObj(i -> spared.contains(posted.items().get(i).id())
-                        ? Outcome.Result.POSTPONED
-                        : outcome.results().get(i))
-                .toList();
-        return spared.isEmpty() ? outcome : new Outcome(results, outcome.error(), outcome.response(), SPARED_MILLIS);
-    }
-
-    private boolean isBad(HandlerUrl url, String id, HttpResult result) {
-        return result.status() == UNPROCESSABLE || (!url.isDown() && failed.isBad(id, result.status()));
-    }
-
-    /** A known bad item says nothing about the URL, or the last attempts of many would stop the pipe. */
-    private Outcome whollyFailed(Posted posted, HttpResult result, Outcome outcome) {
-        long nowNanos = context.nowNanos();
-        int count = posted.items().size();
-        boolean alone = outcome.count(Outcome.Result.FAILED) == 1;
-        if (!failsBesideAWorkingOne(posted.url())
-                && posted.items().stream().anyMatch(item -> isBad(posted.url(), item.id(), result))) {
-            posted.call().end();
-        } else {
-            boolean mayGoOn = result.end() == HttpResult.End.BROKEN || result.status() == GATEWAY_TIMEOUT;
-            posted.call().failed(posted.first(), alone, mayGoOn ? posted.call().millisUntil(nowNanos) : 0, nowNanos);
-            if (!failed.hasFailed(posted.first())) {
-                posted.url().failedNewItem();
-            }
-        }
-        if (failsBesideAWorkingOne(posted.url())) {
-            return Outcome.returned(count, outcome.error());
-        }
-        if (!alone || count == 1) {
-            failed.halve(posted.items());
-        }
-        if (alone) {
-            return outcome;
-        }
-        // After a timeout the handler may still work on them.
-        return result.end() == HttpResult.End.BROKEN
-                ? Outcome.postponed(
-                        count,
-                        outcome.error(),
-                        Math.min(HOLD_MILLIS_MAX, posted.call().millisUntil(nowNanos)))
-                : Outcome.returned(count, outcome.error());
-    }
-
-    private boolean failsBesideAWorkingOne(HandlerUrl url) {
-        return url.isFailing() && urls.stream().anyMatch(other -> !other.isFailing());
-    }
-
-    /** A proxy answers 502 for a handler that is down. Lambda's emulator does for one that has exited, and says so. */
-    private static boolean isOverloaded(HttpResult result) {
-        return result.status() == 429
-                || result.status() == 503
-                || (result.status() == 502
-                        && !JsonObjects.parseValue(result.body()).has("errorType"));
+        return format.isLambda() || LambdaResponses.isOfAFunction(address, result)
+                ? LambdaResponses.read(result, posted.items())
+                : Outcome.delivered(posted.items().size());
     }
 }
