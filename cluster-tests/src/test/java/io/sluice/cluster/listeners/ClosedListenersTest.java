@@ -87,7 +87,6 @@ final class ClosedListenersTest {
                         "sluice.api.v1.QueueService/ListQueues",
                         "JSON sluice.api.v1.AdminService/ListNodes",
                         "sluice.peer.v1.PeerService/Status",
-                        "ratis.grpc.RaftServerProtocolService/requestVote",
                         Stranger.RAFT_LINK);
     }
 

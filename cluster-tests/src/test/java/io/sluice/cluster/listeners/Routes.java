@@ -31,10 +31,7 @@ record Routes(Set<String> methods, List<Request> requests) {
             "grpc.health.v1.Health/Watch",
             "grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
             "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
-            "grpc.channelz.v1.Channelz/GetServers",
-            "ratis.grpc.RaftServerProtocolService/requestVote",
-            "ratis.grpc.RaftServerProtocolService/appendEntries",
-            "ratis.grpc.RaftServerProtocolService/installSnapshot");
+            "grpc.channelz.v1.Channelz/GetServers");
 
     /** Examples of those that the source has as patterns. */
     private static final List<String> PATHS_OF_PATTERNS = List.of(

@@ -44,7 +44,6 @@ final class NodeSettings {
                 config.nodeId(),
                 clusterId,
                 members::raftPeers,
-                config.bindAddress(),
                 directory,
                 settings.electionTimeoutMin(),
                 settings.electionTimeoutMax(),

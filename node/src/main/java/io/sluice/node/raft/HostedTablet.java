@@ -101,7 +101,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
                 tablet, machine, store, clock, installer, retention, loads, notifier, failures, this);
         this.meters = new TabletMeters(parts.meters(), config.node(), tablet);
         this.proposer = new Proposer(this, config.limits(), clock, callbacks, meters);
-        this.voters = new Voters(stateMachine, config, submit);
+        this.voters = new Voters(stateMachine, submit);
         measure();
     }
 

@@ -150,20 +150,19 @@ public final class RaftHost implements Tablets, AutoCloseable {
     /**
      * Starts the server and all replicas found on disk.
      *
-     * @throws IOException if the port is in use or a single node's replica is damaged; the message says which
+     * @throws IOException if a single node's replica is damaged
      */
     public static RaftHost start(RaftConfig config, RaftParts parts) throws IOException {
         RatisReplacements.requireLoadedBy(RaftServer.class.getClassLoader());
         Files.createDirectories(config.directory());
-        checkPort(config);
         PlacedVoters placedVoters = new PlacedVoters(config.directory());
         ReplicaFolders.repairAll(config, placedVoters);
         return start(config, parts, placedVoters, new TreeMap<>());
     }
 
     /**
-     * Makes Ratis throw where it would end the process, as when another takes its port during the start. This also
-     * replaces the handler of uncaught exceptions, so set that afterwards.
+     * Makes Ratis throw where it would end the process. This also replaces the handler of uncaught exceptions, so set
+     * that afterwards.
      */
     public static void preventExits() {
         ExitUtils.disableSystemExit();
@@ -479,15 +478,5 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private <T> CompletableFuture<T> notHeld(TabletId tablet) {
         return CompletableFuture.failedFuture(
                 ProposeFailure.notLeader("this node does not lead " + tablet, leaderOf(tablet)));
-    }
-
-    /** Checks the port first, so that no replica is opened in vain. */
-    private static void checkPort(RaftConfig config) throws IOException {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(config.bindHost(), config.port()));
-        } catch (IOException e) {
-            throw new IOException("cannot listen on " + config.bindHost() + ":" + config.port() + " for Raft", e);
-        }
     }
 }

@@ -57,7 +57,7 @@ final class ReplicaFolders {
             List<PeerId> voters = placed.find(tablet).orElse(peers.voters());
             // A joining replica learns its voters from the leader, and must not count itself among them before.
             if (voters.contains(peers.self())) {
-                VotersRecord.repair(log, groups.group(tablet, voters, peers));
+                VotersRecord.repair(log, groups.group(tablet, voters));
             }
         }
     }

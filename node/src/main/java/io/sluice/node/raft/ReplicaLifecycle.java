@@ -75,7 +75,7 @@ public final class ReplicaLifecycle {
                     members.stream().map(node -> peers.find(node).orElseThrow()).toList();
             // Without formatting, which fails if an interrupted attempt has left its folder.
             GroupManagementRequest request = GroupManagementRequest.newAdd(
-                    submit.clientId(), server.getId(), submit.nextCallId(), groups.group(tablet, voters, peers), false);
+                    submit.clientId(), server.getId(), submit.nextCallId(), groups.group(tablet, voters), false);
             creating.add(groups.of(tablet));
             return server.groupManagementAsync(request).handle(Failures::cause).thenAccept(cause -> {
                 creating.remove(groups.of(tablet));

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Voters {
     private final TabletStateMachine stateMachine;
-    private final RaftConfig config;
     private final LogSubmit submit;
 
     /** The term in which a change is running; 0 if none is. A change ends with its leader's term. */
@@ -38,9 +37,8 @@ final class Voters {
 
     private volatile boolean joined;
 
-    Voters(TabletStateMachine stateMachine, RaftConfig config, LogSubmit submit) {
+    Voters(TabletStateMachine stateMachine, LogSubmit submit) {
         this.stateMachine = stateMachine;
-        this.config = config;
         this.submit = submit;
     }
 
@@ -109,8 +107,8 @@ final class Voters {
         }
         var arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                .setServersInCurrentConf(peers(before))
-                .setServersInNewConf(peers(after))
+                .setServersInCurrentConf(GroupIds.peers(before))
+                .setServersInNewConf(GroupIds.peers(after))
                 .build();
         long term = division.getInfo().getCurrentTerm();
         changingTerm.set(term);
@@ -143,12 +141,5 @@ final class Voters {
         } catch (IOException e) {
             throw ProposeFailure.unknown(Failures.text(e));
         }
-    }
-
-    private List<RaftPeer> peers(List<PeerId> voters) {
-        GroupIds groups = new GroupIds(config.clusterId());
-        return voters.stream()
-                .map(voter -> groups.peer(voter, config.peers().get()))
-                .toList();
     }
 }

@@ -66,13 +66,12 @@ class NodeSettingsTest {
     }
 
     @Test
-    void everyMemberIsAPeerAtItsPeerAndRaftPorts() {
+    void everyMemberIsAPeerAtItsPeerPort() {
         assertThat(raft().peers().get().addresses())
                 .isEqualTo(Map.of(
-                        new PeerId(new NodeId("n1"), ""), new RaftPeers.Address("127.0.0.1", 4567, 4568),
-                        new PeerId(new NodeId("n2"), ""), new RaftPeers.Address("127.0.0.1", 4577, 4578),
-                        new PeerId(new NodeId("n3"), ""), new RaftPeers.Address("127.0.0.1", 4587, 4588)));
-        assertThat(raft().bindHost()).isEqualTo("127.0.0.1");
+                        new PeerId(new NodeId("n1"), ""), new RaftPeers.Address("127.0.0.1", 4567),
+                        new PeerId(new NodeId("n2"), ""), new RaftPeers.Address("127.0.0.1", 4577),
+                        new PeerId(new NodeId("n3"), ""), new RaftPeers.Address("127.0.0.1", 4587)));
     }
 
     private RaftConfig raft() {

@@ -41,7 +41,7 @@ final class ReconnectionTest {
             RaftHost formerLeader = cluster.host(cluster.leader());
             NodeId leaving = interruptRemoval(cluster, formerLeader);
             List<RaftHost> candidates = List.copyOf(cluster.hosts.values());
-            newAddresses.put(new PeerId(leaving, ""), RaftPeers.Address.ofRaftPort("127.0.0.1:" + Ports.free()));
+            newAddresses.put(new PeerId(leaving, ""), RaftPeers.Address.parse("127.0.0.1:" + Ports.free()));
             cluster.start(leaving, LIMITS);
 
             await("a leader").atMost(TIMEOUT).until(() -> candidates.stream().anyMatch(host -> host.leads(TABLET)));
@@ -83,7 +83,6 @@ final class ReconnectionTest {
                     addresses.putAll(newAddresses);
                     return new RaftPeers(founders.self(), addresses, founders.voters(), false);
                 },
-                config.bindHost(),
                 config.directory(),
                 config.electionMin(),
                 config.electionMax(),

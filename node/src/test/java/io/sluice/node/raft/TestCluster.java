@@ -64,6 +64,7 @@ public final class TestCluster implements AutoCloseable {
 
     public final SortedMap<NodeId, String> peers = new TreeMap<>();
     public final Map<NodeId, RaftHost> hosts = new ConcurrentHashMap<>();
+    private final Map<NodeId, PeerPort> ports = new ConcurrentHashMap<>();
     private final Map<NodeId, AtomicLong> entriesApplied = new ConcurrentHashMap<>();
     public final List<Throwable> fatal = new CopyOnWriteArrayList<>();
     public final List<String> heard = new CopyOnWriteArrayList<>();
@@ -100,7 +101,6 @@ public final class TestCluster implements AutoCloseable {
                 usual.node(),
                 usual.clusterId(),
                 usual.peers(),
-                usual.bindHost(),
                 usual.directory(),
                 min,
                 max,
@@ -129,9 +129,16 @@ public final class TestCluster implements AutoCloseable {
     }
 
     void start(NodeId node, RaftLimits limits, RaftParts parts) throws IOException {
-        RaftConfig config =
-                RaftConfig.of(node, "test", peers, root.resolve(node.value())).with(limits);
-        hosts.put(node, RaftHost.start(adjust.apply(config), parts));
+        RaftConfig config = adjust.apply(RaftConfig.of(node, "test", peers, root.resolve(node.value())).with(limits));
+        PeerPort port = new PeerPort(config);
+        try {
+            hosts.put(node, RaftHost.start(config, parts));
+        } catch (IOException | RuntimeException e) {
+            port.close();
+            throw e;
+        }
+        ports.put(node, port);
+        port.serve(host(node).transport().server());
     }
 
     RaftParts parts(NodeId node) {
@@ -159,6 +166,7 @@ public final class TestCluster implements AutoCloseable {
         if (host != null) {
             host.close();
         }
+        Optional.ofNullable(ports.remove(node)).ifPresent(PeerPort::close);
     }
 
     public RaftHost host(NodeId node) {

@@ -124,7 +124,7 @@ public final class Members {
 
     private RaftPeers.Address raftAddress(NodeId node) {
         NodeAddress address = address(node);
-        return new RaftPeers.Address(address.host(), address.peerPort(), address.raftPort());
+        return new RaftPeers.Address(address.host(), address.peerPort());
     }
 
     public void incarnate(String incarnation) {

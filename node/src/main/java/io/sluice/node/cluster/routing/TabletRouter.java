@@ -145,7 +145,7 @@ public final class TabletRouter implements Router {
                         : links.to(leader).query(tablet, query, deadlineNanos));
     }
 
-    /** A node can keep its leaderships while it answers no call, because Raft has a port and threads of its own. */
+    /** A node can keep its leaderships while it answers no call, because Raft has connections and threads of its own. */
     @Override
     public CompletableFuture<Reply> describeForReport(long deadlineNanos) {
         boolean leaderIsSilent = !reachability.cutOff()

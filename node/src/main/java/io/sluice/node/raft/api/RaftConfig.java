@@ -14,7 +14,6 @@ import java.util.function.Supplier;
  * @param node this node
  * @param clusterId identity of the cluster, from which the group ids of its tablets are derived
  * @param peers the current members, which change while the node runs
- * @param bindHost interface on which this node listens; the port is that of its entry in {@code peers}
  * @param directory location of logs and rows, with one folder per tablet
  * @param electionMin minimum election timeout
  * @param electionMax maximum election timeout
@@ -24,7 +23,6 @@ public record RaftConfig(
         NodeId node,
         String clusterId,
         Supplier<RaftPeers> peers,
-        String bindHost,
         Path directory,
         Duration electionMin,
         Duration electionMax,
@@ -35,15 +33,13 @@ public record RaftConfig(
         Invariant.check(electionMin.compareTo(electionMax) < 0, "the minimum election timeout is below the maximum");
     }
 
-    /** Creates a configuration with defaults that binds to this node's host in {@code peers}. */
+    /** Creates a configuration with defaults. The addresses are {@code host:port}. */
     public static RaftConfig of(NodeId node, String clusterId, SortedMap<NodeId, String> peers, Path directory) {
-        String own = peers.getOrDefault(node, "");
         RaftPeers fixed = RaftPeers.founding(node, peers);
         return new RaftConfig(
                 node,
                 clusterId,
                 () -> fixed,
-                own.substring(0, Math.max(0, own.lastIndexOf(':'))),
                 directory,
                 Duration.ofMillis(600),
                 Duration.ofMillis(900),
@@ -53,10 +49,6 @@ public record RaftConfig(
 
     /** Copy with these limits. */
     public RaftConfig with(RaftLimits others) {
-        return new RaftConfig(node, clusterId, peers, bindHost, directory, electionMin, electionMax, others, tls);
-    }
-
-    public int port() {
-        return peers.get().address(peers.get().self()).orElseThrow().raftPort();
+        return new RaftConfig(node, clusterId, peers, directory, electionMin, electionMax, others, tls);
     }
 }

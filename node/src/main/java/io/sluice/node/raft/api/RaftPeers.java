@@ -20,13 +20,12 @@ public record RaftPeers(PeerId self, Map<PeerId, Address> addresses, List<PeerId
         voters = List.copyOf(voters);
     }
 
-    /** Links go to the peer port, and Ratis's gRPC to the Raft port. */
-    public record Address(String host, int peerPort, int raftPort) {
-        /** Of a node that runs Raft alone, at {@code host:port}. */
-        public static Address ofRaftPort(String address) {
+    public record Address(String host, int peerPort) {
+        /** From {@code host:port}. */
+        public static Address parse(String address) {
             int colon = address.lastIndexOf(':');
             int port = Integer.parseInt(address.substring(colon + 1));
-            return new Address(address.substring(0, colon), port, port);
+            return new Address(address.substring(0, colon), port);
         }
 
         @Override
@@ -37,8 +36,12 @@ public record RaftPeers(PeerId self, Map<PeerId, Address> addresses, List<PeerId
 
     static RaftPeers founding(NodeId self, Map<NodeId, String> nodes) {
         Map<PeerId, Address> addresses = new TreeMap<>();
-        nodes.forEach((node, address) -> addresses.put(new PeerId(node, ""), Address.ofRaftPort(address)));
+        nodes.forEach((node, address) -> addresses.put(new PeerId(node, ""), Address.parse(address)));
         return new RaftPeers(new PeerId(self, ""), addresses, List.copyOf(addresses.keySet()), false);
+    }
+
+    public Address own() {
+        return address(self).orElseThrow();
     }
 
     public Optional<Address> address(PeerId peer) {

@@ -20,19 +20,35 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a node on its peer port. */
-final class FrameConnection extends Frames implements Connection {
+/** Calls a node on its peer port. Its methods and those of its listener run on one event loop. */
+final class FrameConnection extends Frames {
     /** TCP repeats a lost connection request after 1 s, then after 2 s more, and so on; a new attempt is faster. */
     private static final int CONNECT_MILLIS = 1_000;
-
-    /** The fourth byte that a gRPC server sends. */
-    private static final int HTTP2_SETTINGS = 4;
 
     private final Route route;
     private final Listener listener;
     private @Nullable Channel channel;
     private boolean greeted;
     private boolean closed;
+
+    interface Listener {
+        void writable();
+
+        /** The node that was meant has sent something. */
+        void heard();
+
+        /** The other node has read the calls up to this one. */
+        void arrived(long call);
+
+        /** The other node has answered a ping as 0.4.0 does, without saying what it has read. */
+        void arrivalsUnknown();
+
+        void replied(long call, byte[] reply);
+
+        void refused(long call, String reason);
+
+        void broken(String reason);
+    }
 
     FrameConnection(Route route, Listener listener) {
         this.route = route;
@@ -80,25 +96,23 @@ final class FrameConnection extends Frames implements Connection {
         });
     }
 
-    @Override
-    public boolean isWritable() {
+    /** False during the handshake, and while too many bytes are unwritten. */
+    boolean isWritable() {
         return greeted && channel != null && channel.isWritable();
     }
 
-    @Override
-    public void send(long call, Method<?, ?> method, MessageLite request) {
+    void send(long call, Method<?, ?> method, MessageLite request) {
         write(Objects.requireNonNull(channel), method.code(), call, request);
     }
 
-    @Override
-    public void ping() {
+    /** Asks for a sign of life. */
+    void ping() {
         if (greeted && channel != null) {
             write(channel, PING, 0);
         }
     }
 
-    @Override
-    public void close() {
+    void close() {
         closed = true;
         if (channel != null) {
             // Past TLS, which would wait to send what is unwritten.
@@ -162,21 +176,12 @@ final class FrameConnection extends Frames implements Connection {
             }
             int start = input.readerIndex();
             if (input.getInt(start) != MAGIC) {
-                refuseOtherProtocol(input.getByte(start + 3) == HTTP2_SETTINGS);
+                fail("no node of release 0.4.0 or later listens at " + route.address());
             } else if (input.readableBytes() >= HEADER_BYTES + input.getUnsignedShort(start + Integer.BYTES)) {
                 int bytes = input.skipBytes(Integer.BYTES).readUnsignedShort();
                 greet(
                         context,
                         input.readCharSequence(bytes, StandardCharsets.UTF_8).toString());
-            }
-        }
-
-        private void refuseOtherProtocol(boolean isGrpc) {
-            if (isGrpc) {
-                close();
-                listener.foundOnlyGrpc();
-            } else {
-                fail("no node listens at " + route.address());
             }
         }
 

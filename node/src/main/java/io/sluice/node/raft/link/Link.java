@@ -27,7 +27,9 @@ import org.slf4j.event.Level;
  * calls that it has. A slow replica only delays its own calls: the connection is given up when the other node's event
  * loop answers no ping. Time is counted in ticks, so that a pause of this process is not taken for the other's silence.
  */
-final class Link implements Connection.Listener {
+final class Link implements FrameConnection.Listener {
+    /** Ends a call that its replica never answers. Far above a sync on a bad disk, or its entries would be repeated. */
+    static final long CALL_MILLIS = 10_000;
 
     /** After a partition, TCP's next retransmission can be as far away as the partition was long. */
     static final long SILENT_MILLIS = 2_000;
@@ -45,7 +47,6 @@ final class Link implements Connection.Listener {
     private final LongConsumer connected;
     private final long openedNanos = System.nanoTime();
     private volatile boolean closed;
-    private volatile boolean keepsOrder;
 
     /** False only if the next ticks have nothing to check, so that they need not wake the event loop. */
     private volatile boolean busy = true;
@@ -60,7 +61,7 @@ final class Link implements Connection.Listener {
     /** The appends that are sent, and not known to have arrived. */
     private final Deque<Call<?>> travelling = new ArrayDeque<>();
 
-    private Connection connection;
+    private final FrameConnection connection;
     private long calls;
     private long ageMillis;
     private long silentMillis;
@@ -103,18 +104,12 @@ final class Link implements Connection.Listener {
         this.connected = connected;
         this.route = route;
         this.tickMillis = tickMillis;
-        FrameConnection frames = new FrameConnection(route, this);
-        this.connection = frames;
-        onLoop(() -> frames.open(blocking));
+        this.connection = new FrameConnection(route, this);
+        onLoop(() -> connection.open(blocking));
     }
 
     Route route() {
         return route;
-    }
-
-    /** False until the other node is known to take frames. */
-    boolean keepsOrder() {
-        return keepsOrder && !closed;
     }
 
     boolean isClosed() {
@@ -178,7 +173,7 @@ final class Link implements Connection.Listener {
         if (owesAnswer && !closed) {
             connection.ping();
         }
-        expired.forEach(call -> call.reply.completeExceptionally(new SocketTimeoutException("no reply in time")));
+        expired.forEach(call -> call.fail("no reply in time"));
     }
 
     @Override
@@ -214,7 +209,6 @@ final class Link implements Connection.Listener {
         if (!hasAnswered) {
             connected.accept(System.nanoTime() - openedNanos);
         }
-        keepsOrder = connection instanceof FrameConnection;
         hasAnswered = true;
         owesAnswer = false;
         silentMillis = 0;
@@ -235,7 +229,7 @@ final class Link implements Connection.Listener {
     }
 
     private void startDeadline(Call<?> call) {
-        call.deadlineMillis = Math.min(call.deadlineMillis, ageMillis + Connection.CALL_MILLIS);
+        call.deadlineMillis = Math.min(call.deadlineMillis, ageMillis + CALL_MILLIS);
     }
 
     @Override
@@ -254,12 +248,6 @@ final class Link implements Connection.Listener {
         if (call != null) {
             call.fail(reason);
         }
-    }
-
-    @Override
-    public void foundOnlyGrpc() {
-        connection = new GrpcConnection(route, this);
-        writable();
     }
 
     @Override

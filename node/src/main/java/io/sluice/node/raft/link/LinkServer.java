@@ -13,10 +13,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the links of other nodes, and Ratis's gRPC on the Raft port for earlier releases. */
-public final class LinkServer implements AutoCloseable {
-    private static final int FLOW_CONTROL_BYTES = 4 << 20;
-    private static final long CLOSE_SECONDS = 5;
+/** Serves the links of other nodes, which a {@link SharedPort} has accepted. */
+public final class LinkServer {
     private static final int STATUS_REQUESTS_WAITING_MAX = 256;
 
     private final RaftConfig config;
@@ -26,7 +24,6 @@ public final class LinkServer implements AutoCloseable {
     private volatile StatusSource status = request -> {
         throw new IOException("the node is starting");
     };
-    private @Nullable Server raftPort;
 
     /** Answers {@link Method#STATUS}. */
     public interface StatusSource {
@@ -54,19 +51,6 @@ public final class LinkServer implements AutoCloseable {
         });
     }
 
-    /** Opens the Raft port. It takes links too, so that Raft can run without the layers above it. */
-    public synchronized void start() throws IOException {
-        SharedPort port = new SharedPort(config.tls());
-        port.serve(this::adopt);
-        raftPort = port.addTo(NettyServerBuilder.forAddress(new InetSocketAddress(config.bindHost(), config.port())))
-                .addService(RatisGrpc.service(this::handle))
-                .maxInboundMessageSize(Frames.BODY_BYTES_MAX)
-                .flowControlWindow(FLOW_CONTROL_BYTES)
-                .directExecutor()
-                .build()
-                .start();
-    }
-
     /** Moves a connection from gRPC's event loops, where it would wait for forwarded calls. */
     public void adopt(Channel channel, Traffic traffic) {
         var unused = channel.deregister().addListener(left -> register(channel, traffic));
@@ -78,17 +62,5 @@ public final class LinkServer implements AutoCloseable {
                 IncomingConnection.serve(channel, config.peers().get().self(), this::handle);
             }
         });
-    }
-
-    /** Returns when the port is free. */
-    @Override
-    public synchronized void close() {
-        try {
-            if (raftPort != null) {
-                raftPort.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

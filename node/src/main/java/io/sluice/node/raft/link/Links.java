@@ -52,7 +52,7 @@ public final class Links implements AutoCloseable {
         return threads;
     }
 
-    /** Does not block. The result completes within {@link Connection#CALL_MILLIS}, on a thread that must not block. */
+    /** Does not block. The result completes within {@link Link#CALL_MILLIS}, on a thread that must not block. */
     public <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
             PeerId peer, Traffic traffic, Method<Q, R> method, Q request) {
         return call(new Key(peer, traffic), method, request, null);
@@ -85,12 +85,6 @@ public final class Links implements AutoCloseable {
 
     private SendWindow window(PeerId peer) {
         return windows.computeIfAbsent(peer, unused -> new SendWindow(System::nanoTime));
-    }
-
-    /** Whether entries reach the node in the order of their calls. Those to an earlier release do not. */
-    public boolean keepsOrder(PeerId peer) {
-        Link link = links.get(new Key(peer, Traffic.ENTRIES));
-        return link != null && link.keepsOrder();
     }
 
     /** For a repeated task: true twice in each shortest election timeout. */

@@ -20,28 +20,24 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * A kind of request between nodes.
  *
  * @param code the type of its frames
- * @param name its name in Ratis's gRPC service
- * @param isUnary whether that service takes one request for each call
  */
 public record Method<Q extends MessageLite, R extends MessageLite>(
-        int code, String name, boolean isUnary, Parser<Q> requests, Parser<R> replies) {
+        int code, Parser<Q> requests, Parser<R> replies) {
     public static final Method<AppendEntriesRequestProto, AppendEntriesReplyProto> APPEND = new Method<>(
-            16, "appendEntries", false, AppendEntriesRequestProto.parser(), AppendEntriesReplyProto.parser());
+            16, AppendEntriesRequestProto.parser(), AppendEntriesReplyProto.parser());
     public static final Method<InstallSnapshotRequestProto, InstallSnapshotReplyProto> SNAPSHOT = new Method<>(
-            17, "installSnapshot", false, InstallSnapshotRequestProto.parser(), InstallSnapshotReplyProto.parser());
+            17, InstallSnapshotRequestProto.parser(), InstallSnapshotReplyProto.parser());
     public static final Method<RequestVoteRequestProto, RequestVoteReplyProto> VOTE =
-            new Method<>(18, "requestVote", true, RequestVoteRequestProto.parser(), RequestVoteReplyProto.parser());
+            new Method<>(18, RequestVoteRequestProto.parser(), RequestVoteReplyProto.parser());
     public static final Method<StartLeaderElectionRequestProto, StartLeaderElectionReplyProto> START_ELECTION =
             new Method<>(
                     19,
-                    "startLeaderElection",
-                    true,
                     StartLeaderElectionRequestProto.parser(),
                     StartLeaderElectionReplyProto.parser());
 
     /** Request and reply are messages of the layer above. Ratis has no such call. */
     public static final Method<BytesValue, BytesValue> STATUS =
-            new Method<>(20, "status", true, BytesValue.parser(), BytesValue.parser());
+            new Method<>(20, BytesValue.parser(), BytesValue.parser());
 
     static final List<Method<?, ?>> ALL = List.of(APPEND, SNAPSHOT, VOTE, START_ELECTION, STATUS);
 

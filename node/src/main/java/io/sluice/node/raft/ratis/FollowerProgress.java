@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerProgress {
     private final FollowerInfo follower;
-    private final IntSupplier inFlightMax;
+    private final int inFlightMax;
 
     private long epoch;
 
@@ -46,7 +46,7 @@ final class FollowerProgress {
     /** A heartbeat's position, and the entry before it if that is known. */
     record Heartbeat(Position position, @Nullable TermIndex previous) {}
 
-    FollowerProgress(FollowerInfo follower, IntSupplier inFlightMax) {
+    FollowerProgress(FollowerInfo follower, int inFlightMax) {
         this.follower = follower;
         this.inFlightMax = inFlightMax;
     }
@@ -70,7 +70,7 @@ final class FollowerProgress {
     private boolean isDue() {
         return !paused
                 && (!probed || follower.getNextIndex() <= lastIndex)
-                && (inFlight == 0 || inFlight < inFlightMax.getAsInt());
+                && inFlight < inFlightMax;
     }
 
     /** Records an append of {@code count} entries, or that there are none. False if it must not be sent. */

@@ -56,30 +56,15 @@ public final class GroupIds {
     }
 
     /** The group with these voters. */
-    public RaftGroup group(TabletId tablet, List<PeerId> voters, RaftPeers known) {
-        return RaftGroup.valueOf(
-                of(tablet), voters.stream().map(voter -> peer(voter, known)).toList());
+    public RaftGroup group(TabletId tablet, List<PeerId> voters) {
+        return RaftGroup.valueOf(of(tablet), peers(voters));
     }
 
-    /**
-     * A voter as it is written to the log. Only earlier releases read its address: the first needs the real one of a
-     * founding member, and the others look up a name.
-     */
-    public RaftPeer peer(PeerId peer, RaftPeers known) {
-        return known.address(peer)
-                .filter(address -> peer.incarnation().isEmpty())
-                .map(address -> RaftPeer.newBuilder()
-                        .setId(peerId(peer))
-                        .setAddress(address.host() + ":" + address.raftPort())
-                        .build())
-                .orElseGet(() -> named(peer));
-    }
-
-    private RaftPeer named(PeerId peer) {
-        return RaftPeer.newBuilder()
-                .setId(peerId(peer))
-                .setAddress("sluice-" + Long.toHexString(high) + ":///" + peer)
-                .build();
+    /** Voters as they are written to the log. Old entries also have addresses, which nothing reads. */
+    public static List<RaftPeer> peers(List<PeerId> voters) {
+        return voters.stream()
+                .map(voter -> RaftPeer.newBuilder().setId(peerId(voter)).build())
+                .toList();
     }
 
     public static RaftPeerId peerId(PeerId peer) {

@@ -68,7 +68,6 @@ final class LinkAppender extends LogAppenderBase {
     private final EntryReader reader;
     private final LeavingVoterLast order;
     private final FollowerProgress progress;
-    private final AppendMeters meters;
     private final Runnable tick = this::tick;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean noticeScheduled = new AtomicBoolean();
@@ -98,8 +97,7 @@ final class LinkAppender extends LogAppenderBase {
         this.sender = links.newSender(peer);
         this.reader = reader;
         this.order = order;
-        this.progress = new FollowerProgress(follower, () -> links.keepsOrder(peer) ? APPENDS_IN_FLIGHT_MAX : 1);
-        this.meters = new AppendMeters(replica.getMemberId(), follower.getId());
+        this.progress = new FollowerProgress(follower, APPENDS_IN_FLIGHT_MAX);
     }
 
     @Override
@@ -113,7 +111,6 @@ final class LinkAppender extends LogAppenderBase {
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         links.remove(tick);
-        meters.close();
         return super.stopAsync();
     }
 
@@ -252,7 +249,7 @@ final class LinkAppender extends LogAppenderBase {
                 lastAppend = Timestamp.currentTime();
                 hasBacklog = range.isFull() || count < range.count();
                 call = links.append(peer, announce(request), turn);
-                onReply(call, false, reply -> appendEnded(from, last, reply));
+                onReply(call, reply -> appendEnded(from, last, reply));
             }
             return true;
         } finally {
@@ -296,7 +293,6 @@ final class LinkAppender extends LogAppenderBase {
             AppendEntriesRequestProto request = announce(newRequest(List.of(), heartbeat.previous()));
             onReply(
                     links.call(peer, Traffic.CONTROL, Method.APPEND, request),
-                    true,
                     reply -> heartbeatEnded(heartbeat, resumes, reply));
         });
     }
@@ -343,10 +339,8 @@ final class LinkAppender extends LogAppenderBase {
     /** @param ended gets the reply, if one came, before anything more is sent */
     private void onReply(
             CompletableFuture<AppendEntriesReplyProto> call,
-            boolean isHeartbeat,
             Consumer<Optional<AppendEntriesReplyProto>> ended) {
-        var unused = meters.measure(isHeartbeat, call)
-                .whenComplete((reply, thrown) -> whileLeading(() -> {
+        var unused = call.whenComplete((reply, thrown) -> whileLeading(() -> {
                     ended.accept(Optional.ofNullable(reply));
                     if (reply != null) {
                         heard(reply);

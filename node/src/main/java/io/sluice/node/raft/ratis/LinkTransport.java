@@ -185,21 +185,20 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
     @Override
     public void handleException(RaftPeerId peer, Exception cause, boolean reconnect) {}
 
+    /** Ratis only shows it. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
-        return new InetSocketAddress(config.port());
+        return new InetSocketAddress(config.peers().get().own().peerPort());
     }
 
+    /** The peer port belongs to the layer above, which hands its connections to {@link #server}. */
     @Override
-    public void start() throws IOException {
-        server.start();
-    }
+    public void start() {}
 
     /** Can be repeated. */
     @Override
     public void close() {
         links.close();
-        server.close();
         threads.close();
     }
 

@@ -3,6 +3,10 @@ package io.sluice.node.raft.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import java.net.InetSocketAddress;
+import io.sluice.node.raft.PeerPort;
 import io.sluice.node.fixture.Ports;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
@@ -22,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -119,7 +122,7 @@ final class LinksTest {
         LinkThreads threads = open(new LinkThreads());
         Route route = new Route(
                 CALLEE, address.orElseThrow(), Traffic.ENTRIES, threads.loop(Traffic.ENTRIES), Optional.empty());
-        Link link = new Link(route, Connection.CALL_MILLIS / 10, threads.blocking(), nanos -> {});
+        Link link = new Link(route, Link.CALL_MILLIS / 10, threads.blocking(), nanos -> {});
         assertThat(link.call(Method.APPEND, request(0, 1), null)).succeedsWithin(TIMEOUT);
         relay.connections().get(0).slowDown(100);
         SendWindow.Turn turn = new SendWindow(System::nanoTime)
@@ -174,49 +177,17 @@ final class LinksTest {
     }
 
     @Test
-    void anEarlierReleaseIsCalledWithGrpcUntilItIsUpgraded() throws IOException {
-        int port = Ports.free();
-        Links links = caller(port);
-        try (RaftServer ratis = plainRatis(port)) {
-            ratis.start();
-            var vote = RequestVoteRequestProto.newBuilder()
-                    .setServerRequest(header(0))
-                    .setCandidateTerm(1);
+    void aPeerPortThatSpeaksOnlyGrpcGetsNoRequestUntilItsNodeIsUpgraded() throws IOException {
+        Server old = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).build().start();
+        open(old::shutdownNow);
+        Relay relay = open(new Relay(old.getPort()));
+        Links links = caller(relay.port());
 
-            assertThat(links.call(CALLEE, Traffic.CONTROL, Method.VOTE, vote.build())
-                            .join()
-                            .getTerm())
-                    .isOne();
-            assertThat(append(links, 7, 1).join().getMatchIndex()).isZero();
-            assertThat(append(links, 8, 0).join().getServerReply().getCallId()).isEqualTo(8);
-        }
-        serve("n2", port);
+        assertThat(append(links, 0, 1)).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("0.4.0 or later");
+        relay.redirect(serve("n2"));
 
-        // Only a link keeps the text of an exception's class.
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(append(links, REFUSED, 1))
-                        .failsWithin(TIMEOUT)
-                        .withThrowableThat()
-                        .withMessageContaining("IllegalStateException: no room"));
-    }
-
-    private RaftServer plainRatis(int port) throws IOException {
-        RaftProperties settings = new RaftProperties();
-        RaftServerConfigKeys.setStorageDir(settings, List.of(folder.toFile()));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(settings, TimeDuration.ONE_MINUTE);
-        RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.ONE_MINUTE.multiply(2));
-        GrpcConfigKeys.Server.setHost(settings, "127.0.0.1");
-        GrpcConfigKeys.Server.setPort(settings, port);
-        return RaftServer.newBuilder()
-                .setServerId(GroupIds.peerId(CALLEE))
-                .setGroup(RaftGroup.valueOf(GROUP, peer("n1", Ports.free()), peer("n2", port)))
-                .setStateMachine(new BaseStateMachine())
-                .setProperties(settings)
-                .build();
-    }
-
-    private static RaftPeer peer(String id, int port) {
-        return RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
+        assertThat(append(links, 1, 1)).succeedsWithin(TIMEOUT);
+        assertThat(received).containsExactly(1L);
     }
 
     /** With no bytes it is a heartbeat. */
@@ -259,12 +230,9 @@ final class LinksTest {
     }
 
     private int serve(String node) throws IOException {
-        return serve(node, Ports.free());
-    }
-
-    private int serve(String node, int port) throws IOException {
-        open(new LinkServer(config(node, node, port), open(new LinkThreads()), this::answer))
-                .start();
+        int port = Ports.free();
+        RaftConfig config = config(node, node, port);
+        open(new PeerPort(config)).serve(new LinkServer(config, open(new LinkThreads()), this::answer));
         return port;
     }
 

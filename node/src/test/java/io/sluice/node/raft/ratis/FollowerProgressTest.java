@@ -64,7 +64,7 @@ final class FollowerProgressTest {
             random.ints(random.nextInt(6)).forEach(any -> leaderLog.add(3L));
             leaderCommit = random.nextInt(leaderLog.size() + 1) - 1L;
             int inFlightMax = 1 << random.nextInt(4);
-            this.progress = new FollowerProgress(followerAt(leaderLog.size()), () -> inFlightMax);
+            this.progress = new FollowerProgress(followerAt(leaderLog.size()), inFlightMax);
             append();
         }
 
