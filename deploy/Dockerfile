@@ -19,6 +19,6 @@ ENV PATH=/opt/sluice/bin:$PATH \
     SLUICE_BIND_ADDRESS=0.0.0.0 \
     SLUICE_DATA_DIR=/var/lib/sluice \
     SLUICE_HEALTH_FILE=/tmp/sluice-health
-EXPOSE 4565 4566 4567 4568
+EXPOSE 4565 4566 4567
 HEALTHCHECK --interval=3s --timeout=3s --start-period=5m --retries=10 CMD ["sluice-node", "--health"]
 ENTRYPOINT ["/opt/sluice/bin/sluice-node"]

@@ -20,9 +20,9 @@ x-environment: &environment
   SLUICE_JVM_OPTS: -Xms640m -Xmx640m # the three share one machine
   SLUICE_ACCESS_SEALING_FILE: /run/sluice/sealing.key
   SLUICE_CLUSTER_MEMBERS: >-
-    [{id: n1, host: n1, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568},
-    {id: n2, host: n2, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568},
-    {id: n3, host: n3, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568}]
+    [{id: n1, host: n1, grpcPort: 4565, httpPort: 4566, peerPort: 4567},
+    {id: n2, host: n2, grpcPort: 4565, httpPort: 4566, peerPort: 4567},
+    {id: n3, host: n3, grpcPort: 4565, httpPort: 4566, peerPort: 4567}]
 
 services:
   # Creates the secret once, and ends. A new volume at this path belongs to the image's user.

@@ -14,7 +14,7 @@
 # Id of this node, one of cluster.members. Never change it once the data directory exists.
 nodeId: n1
 
-# Local address that all four ports listen on. The default is loopback. On any other address, gRPC and AWS calls require
+# Local address that all three ports listen on. The default is loopback. On any other address, gRPC and AWS calls require
 # credentials; see access.mode.
 bindAddress: 127.0.0.1
 
@@ -51,20 +51,16 @@ cluster:
       httpPort: 4566
       # Port for Raft and other calls between nodes, 1 to 65535. Allow access from the other nodes only.
       peerPort: 4567
-      # Port for Raft with nodes of releases up to 0.3.0, 1 to 65535. Allow access from the other nodes only.
-      raftPort: 4568
     - id: n2
       host: 127.0.0.1
       grpcPort: 4575
       httpPort: 4576
       peerPort: 4577
-      raftPort: 4578
     - id: n3
       host: 127.0.0.1
       grpcPort: 4585
       httpPort: 4586
       peerPort: 4587
-      raftPort: 4588
 
   # With true, the cluster adds each node of the list above that is no member and runs with an empty data directory.
   # This key and the list are read again when the file changes, so no node restarts. Nothing is ever removed this way.
@@ -372,8 +368,8 @@ tls:
   peerKeyFile: ""
 
   # CA certificates of the cluster: a PEM file. Nodes authenticate each other with certificates signed by this CA, on
-  # the peer and Raft ports. Empty: they use TLS with a key that they derive from access.sealingFile, or no TLS in
-  # development mode.
+  # the peer port. Empty: they use TLS with a key that they derive from access.sealingFile, or no TLS in development
+  # mode.
   peerCaFile: ""
 
   # How often the node checks these files for changes, 100ms to 1d.

@@ -6,7 +6,7 @@ bindAddress: 127.0.0.1
 dataDir: /var/lib/sluice
 cluster:
   members:
-    - {id: n1, host: 127.0.0.1, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568}
+    - {id: n1, host: 127.0.0.1, grpcPort: 4565, httpPort: 4566, peerPort: 4567}
 access:
   mode: keys
   # With members on other machines: a file with the same random secret on all. A single node creates sealing.key in

@@ -216,7 +216,7 @@ type NodeStatus struct {
 	// How far the node's clock is ahead of cluster time, the median of the nodes' clocks, in milliseconds; negative when
 	// it is behind.
 	ClockDifferenceMillis int64 `protobuf:"varint,12,opt,name=clock_difference_millis,json=clockDifferenceMillis,proto3" json:"clock_difference_millis,omitempty"`
-	// Host and port of Raft.
+	// The same as peer_address, which Raft uses.
 	RaftAddress string `protobuf:"bytes,13,opt,name=raft_address,json=raftAddress,proto3" json:"raft_address,omitempty"`
 	// ACTIVE, EXPECTED, JOINING, LEAVING, REPLACING, SUSPENDING or SUSPENDED.
 	MemberState string `protobuf:"bytes,14,opt,name=member_state,json=memberState,proto3" json:"member_state,omitempty"`

@@ -21,7 +21,7 @@ const (
 )
 
 // A node and where it listens. An empty host or a port of 0 keeps the value that the node has. New nodes need a host;
-// their ports default to 4565 to 4568.
+// their ports default to 4565 to 4567.
 type NodeLocation struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// As in the node's configuration.
@@ -32,9 +32,9 @@ type NodeLocation struct {
 	GrpcPort int32 `protobuf:"varint,3,opt,name=grpc_port,json=grpcPort,proto3" json:"grpc_port,omitempty"`
 	// Port of the AWS protocols, metrics and health.
 	HttpPort int32 `protobuf:"varint,4,opt,name=http_port,json=httpPort,proto3" json:"http_port,omitempty"`
-	// Port for calls between nodes.
+	// Port for Raft and other calls between nodes.
 	PeerPort int32 `protobuf:"varint,5,opt,name=peer_port,json=peerPort,proto3" json:"peer_port,omitempty"`
-	// Port of Raft.
+	// Ignored since 0.5.0, because Raft uses the peer port.
 	RaftPort      int32 `protobuf:"varint,6,opt,name=raft_port,json=raftPort,proto3" json:"raft_port,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

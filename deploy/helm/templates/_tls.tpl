@@ -1,6 +1,8 @@
 {{/* The section tls of the running release, with the key `exists`. Empty for a new one, and without a cluster. */}}
 {{- define "sluice.runningTls" -}}
-{{- with (lookup "v1" "ConfigMap" .Release.Namespace (include "sluice.name" .)).data -}}
+{{- $name := include "sluice.name" . -}}
+{{- $ofEarlierChart := lookup "v1" "ConfigMap" .Release.Namespace $name -}}
+{{- with (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-settings" $name) | default $ofEarlierChart).data -}}
 {{- merge (dict "exists" true) ((get . "node.yaml" | fromYaml).tls | default dict) | toYaml -}}
 {{- end -}}
 {{- end -}}

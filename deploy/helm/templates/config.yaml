@@ -7,7 +7,6 @@ cluster:
       grpcPort: 4565
       httpPort: 4566
       peerPort: 4567
-      raftPort: 4568
     {{- end }}
   {{- if gt (include "sluice.replicas" . | int) 3 }}
   addListedMembers: true
@@ -39,6 +38,7 @@ tokenFile: /run/sluice/kubernetes/token
 {{/* An entry of the user's with the name of our issuer changes its keys. */}}
 {{- define "sluice.settings" -}}
 {{- $settings := mergeOverwrite (include "sluice.ownSettings" . | fromYaml) (deepCopy .Values.config) -}}
+{{- range $settings.cluster.members }}{{ $_ := unset . "raftPort" }}{{ end -}}
 {{- if (.Values.serviceAccountLogin).enabled -}}
 {{- $ours := include "sluice.kubernetesIssuer" . | fromYaml -}}
 {{- $issuers := list $ours -}}
@@ -59,7 +59,8 @@ tokenFile: /run/sluice/kubernetes/token
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "sluice.name" . }}
+  # Up to 0.4.0 it had no suffix. So a pod that restarts during an upgrade or a rollback keeps the file of its release.
+  name: {{ include "sluice.name" . }}-settings
   labels: {{ include "sluice.labels" . }}
 data:
   node.yaml: |

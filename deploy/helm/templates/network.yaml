@@ -26,7 +26,6 @@ spec:
   selector: {{ include "sluice.selector" . }}
   ports:
     - {name: peer, port: 4567}
-    - {name: raft, port: 4568}
 {{- if ne (toString (.Values.networkPolicy).enabled) "false" }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -39,7 +38,7 @@ spec:
     matchLabels: {{ include "sluice.selector" . }}
   ingress:
     - ports: [{port: 4565}, {port: 4566}]
-    - ports: [{port: 4567}, {port: 4568}]
+    - ports: [{port: 4567}]
       from:
         - podSelector:
             matchLabels: {{ include "sluice.selector" . }}

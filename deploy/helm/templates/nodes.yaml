@@ -118,7 +118,6 @@ spec:
             - {name: grpc, containerPort: 4565}
             - {name: http, containerPort: 4566}
             - {name: peer, containerPort: 4567}
-            - {name: raft, containerPort: 4568}
           startupProbe:
             {{ $live }}
             periodSeconds: 2
@@ -152,7 +151,7 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {}}
         - name: config
-          configMap: {name: {{ $name }}}
+          configMap: {name: {{ $name }}-settings}
         - name: keys
           secret: {secretName: {{ include "sluice.secret" . }}}
         {{- with include "sluice.tlsSecret" . }}

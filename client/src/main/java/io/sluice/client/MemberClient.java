@@ -39,7 +39,7 @@ public final class MemberClient {
             String state,
             boolean reachable,
             String grpcAddress,
-            String raftAddress,
+            String peerAddress,
             int tabletsVoting) {}
 
     /** The members after {@code epoch} changes. */
@@ -60,7 +60,7 @@ public final class MemberClient {
                                 node.getMemberState().isEmpty() ? "ACTIVE" : node.getMemberState(),
                                 node.getReachable(),
                                 node.getGrpcAddress(),
-                                node.getRaftAddress(),
+                                node.getPeerAddress(),
                                 node.getTabletsVoting()))
                         .toList());
     }

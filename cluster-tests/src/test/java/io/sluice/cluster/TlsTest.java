@@ -110,7 +110,7 @@ final class TlsTest {
         foreign.issue();
         NodeProcess node = cluster.node(1);
 
-        for (int port : List.of(node.grpcPort(), node.httpPort(), node.peerPort(), node.raftPort())) {
+        for (int port : List.of(node.grpcPort(), node.httpPort(), node.peerPort())) {
             assertThatThrownBy(() -> Handshake.inTheClear(port)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> Handshake.with(port, certificates, foreign, "n2"))
                     .as("a foreign authority's node at port " + port)
@@ -119,11 +119,9 @@ final class TlsTest {
                     .isInstanceOf(IOException.class);
             assertThat(Handshake.with(port, certificates, certificates, "n2")).isNotNull();
         }
-        for (int port : List.of(node.peerPort(), node.raftPort())) {
-            assertThatThrownBy(() -> Handshake.with(port, certificates, certificates, "client"))
-                    .as("a client of the own authority is no peer, port " + port)
-                    .isInstanceOf(IOException.class);
-        }
+        assertThatThrownBy(() -> Handshake.with(node.peerPort(), certificates, certificates, "client"))
+                .as("a client of the own authority is no peer")
+                .isInstanceOf(IOException.class);
         try (SluiceClient stranger = SluiceClient.builder(addresses(cluster))
                 .callTimeout(Duration.ofSeconds(2))
                 .build()) {
@@ -172,7 +170,7 @@ final class TlsTest {
             throws IOException, GeneralSecurityException {
         List<BigInteger> serials = new ArrayList<>();
         for (NodeProcess node : cluster.nodes()) {
-            for (int port : List.of(node.grpcPort(), node.httpPort(), node.peerPort(), node.raftPort())) {
+            for (int port : List.of(node.grpcPort(), node.httpPort(), node.peerPort())) {
                 serials.add(Handshake.with(port, certificates, certificates, "n2"));
             }
         }

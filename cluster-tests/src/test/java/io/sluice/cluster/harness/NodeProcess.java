@@ -57,6 +57,7 @@ public final class NodeProcess {
     /** Empty for that of this build. */
     private Optional<Path> program;
 
+    private List<Member> members = List.of();
     private @Nullable Process process;
     private Optional<BiFunction<Path, Map<String, String>, Process>> embedded = Optional.empty();
 
@@ -104,9 +105,10 @@ public final class NodeProcess {
         return List.copyOf(words);
     }
 
-    void writeConfiguration(List<Member> members) throws IOException {
+    synchronized void writeConfiguration(List<Member> listed) throws IOException {
+        members = listed;
         Files.createDirectories(dataDirectory);
-        Files.writeString(configuration, member.configuration(members, dataDirectory.toString()));
+        Files.writeString(configuration, member.configuration(members, dataDirectory.toString(), program.isPresent()));
     }
 
     /** The node's id, such as {@code n1}. */
@@ -129,11 +131,6 @@ public final class NodeProcess {
         return member.peerPort();
     }
 
-    /** Where the log is replicated. */
-    public int raftPort() {
-        return member.raftPort();
-    }
-
     /** Sets a variable of the environment from the next start on. */
     public synchronized void set(String variable, String value) {
         settings.put(variable, value);
@@ -151,8 +148,9 @@ public final class NodeProcess {
 
     /** The arguments by which {@code sluice node} names this node and its address. */
     public String place() {
-        return "%s --host %s --ports %d,%d,%d,%d"
-                .formatted(id(), member.host(), grpcPort(), httpPort(), peerPort(), raftPort());
+        String ports = grpcPort() + "," + httpPort() + "," + peerPort();
+        return "%s --host %s --ports %s"
+                .formatted(id(), member.host(), plan.program().isPresent() ? ports + "," + member.raftPort() : ports);
     }
 
     int hostNumber() {
@@ -188,9 +186,14 @@ public final class NodeProcess {
         return process != null && process.isAlive();
     }
 
-    /** From its next start on the node runs this jar; empty for that of this build. */
+    /** From its next start on the node runs this jar, with a file that fits it; empty for that of this build. */
     public synchronized void install(Optional<Path> jar) {
         program = jar;
+        try {
+            writeConfiguration(members);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** From now on the node is started by this function, which gets its configuration file and its variables. */

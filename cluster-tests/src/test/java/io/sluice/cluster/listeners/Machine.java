@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
  * @param configuration its node.yaml
  */
 record Machine(Path root, String configuration, Map<String, String> variables) {
-    static final int PORTS = 4;
+    static final int PORTS = 3;
 
     private static final int FIRST_USUAL_PORT = 4565;
-    private static final Pattern USUAL_PORT = Pattern.compile("\\b456[5-8]\\b");
+    private static final Pattern USUAL_PORT = Pattern.compile("\\b456[5-7]\\b");
 
     void mount(Path volume, String path) throws IOException {
         Path link = Path.of(root + path);

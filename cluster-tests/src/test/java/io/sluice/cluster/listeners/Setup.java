@@ -35,8 +35,7 @@ enum Setup {
         List<Machine> prepare(Path folder) throws IOException {
             Map<String, String> variables = variablesOfImage();
             variables.put(
-                    "SLUICE_CLUSTER_MEMBERS",
-                    "[{id: n1, host: n1, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568}]");
+                    "SLUICE_CLUSTER_MEMBERS", "[{id: n1, host: n1, grpcPort: 4565, httpPort: 4566, peerPort: 4567}]");
             return List.of(new Machine(folder, "", variables));
         }
     },
@@ -156,7 +155,7 @@ enum Setup {
         variables.put("SLUICE_NODE_ID", name);
         Machine machine = new Machine(
                 folder.resolve(name),
-                objects.at("/ConfigMap shop/data/node.yaml").asText(),
+                objects.at("/ConfigMap shop-settings/data/node.yaml").asText(),
                 variables);
         Path volumes = folder.resolve(name + "-volumes");
         for (JsonNode mount : spec.at("/containers/0/volumeMounts")) {

@@ -141,11 +141,9 @@ final class UpgradeWithKeysTest {
 
     private static void awaitClosed(Cluster cluster, Stranger stranger) {
         for (NodeProcess node : cluster.nodes()) {
-            for (int port : List.of(node.peerPort(), node.raftPort())) {
-                await().atMost(Cluster.HEALTHY_WITHIN)
-                        .untilAsserted(
-                                () -> assertThat(stranger.answersAt(port)).isEmpty());
-            }
+            await().atMost(Cluster.HEALTHY_WITHIN)
+                    .untilAsserted(() ->
+                            assertThat(stranger.answersAt(node.peerPort())).isEmpty());
         }
     }
 }

@@ -367,7 +367,6 @@ final class Node {
                 .addKeyValue("grpc", self.grpcPort())
                 .addKeyValue("http", self.httpPort())
                 .addKeyValue("peer", self.peerPort())
-                .addKeyValue("raft", self.raftPort())
                 .addKeyValue("tls", tlsWords())
                 .addKeyValue("dataDir", dataDir.path().toAbsolutePath())
                 .addKeyValue("tookMillis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))

@@ -120,12 +120,7 @@ final class NodeSettings {
     private static List<NodeAddress> addresses(NodeConfig config) {
         return config.cluster().members().stream()
                 .map(member -> new NodeAddress(
-                        member.id(),
-                        member.host(),
-                        member.grpcPort(),
-                        member.httpPort(),
-                        member.peerPort(),
-                        member.raftPort()))
+                        member.id(), member.host(), member.grpcPort(), member.httpPort(), member.peerPort()))
                 .toList();
     }
 }

@@ -64,7 +64,6 @@ public interface Administration {
             String version,
             int format,
             long clockDifferenceMillis,
-            String raftAddress,
             MemberState state,
             int tabletsVoting,
             Disk disk,

@@ -223,7 +223,6 @@ public final class ClusterAdministration implements Administration {
                     known.getVersion(),
                     status == null ? 0 : Math.max(Format.FIRST, status.getFormat()),
                     known.getClockDifferenceMillis(),
-                    address.raft(),
                     one.state(),
                     (int) Statuses.leaders(statuses).values().stream()
                             .filter(leader ->

@@ -33,7 +33,7 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     public Membership add(NodeAddress address) {
         Optional<ClusterMember> existing = current.find(address.node());
         if (existing.isPresent()) {
-            if (existing.get().address().equals(address)
+            if (existing.get().address().isSameAs(address)
                     && !existing.get().state().isOutgoing()) {
                 return current;
             }
@@ -189,7 +189,10 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     }
 
     private Membership with(ClusterMember changed) {
-        if (current.members().contains(changed)) {
+        if (current.find(changed.node())
+                .filter(known -> known.address().isSameAs(changed.address()))
+                .filter(known -> known.withAddress(changed.address()).equals(changed))
+                .isPresent()) {
             return current;
         }
         Membership next = current.with(changed);

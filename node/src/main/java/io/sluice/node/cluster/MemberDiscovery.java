@@ -60,9 +60,9 @@ public final class MemberDiscovery {
             // It may have changed other ports than the one that answers.
             NodeAddress own = MembershipCodec.fromRecord(status.getAddress());
             NodeAddress inUse = members.address(node);
-            if (!own.equals(inUse)
+            if (!own.isSameAs(inUse)
                     && own.peer().equals(inUse.peer())
-                    && members.candidates(member.get()).contains(own)) {
+                    && members.candidates(member.get()).stream().anyMatch(own::isSameAs)) {
                 moved(own);
             }
         }
@@ -77,7 +77,7 @@ public final class MemberDiscovery {
             NodeAddress inUse = members.address(member.node());
             if (!reached.contains(member.node())) {
                 members.candidates(member).stream()
-                        .filter(address -> !address.equals(inUse) && answersAt(address))
+                        .filter(address -> !address.isSameAs(inUse) && answersAt(address))
                         .findFirst()
                         .ifPresent(this::moved);
             }

@@ -28,8 +28,6 @@ import io.sluice.node.raft.ratis.RatisMeters;
 import io.sluice.node.raft.ratis.RatisReplacements;
 import io.sluice.node.raft.read.ReadThreads;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;

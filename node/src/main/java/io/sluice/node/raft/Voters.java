@@ -4,7 +4,6 @@ import com.google.common.collect.Sets;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.ProposeFailure;
-import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;

@@ -84,8 +84,7 @@ class NodeSettingsTest {
     }
 
     private static NodeAddress address(MemberSettings member) {
-        return new NodeAddress(
-                member.id(), member.host(), member.grpcPort(), member.httpPort(), member.peerPort(), member.raftPort());
+        return new NodeAddress(member.id(), member.host(), member.grpcPort(), member.httpPort(), member.peerPort());
     }
 
     @Test

@@ -84,11 +84,11 @@ final class FormationTest {
                 .setFormed(true)
                 .build());
         NodeId self = new NodeId("n1");
-        Members alone = new Members(self, List.of(new NodeAddress(self, "127.0.0.1", 1, 1, 1, 1)));
+        Members alone = new Members(self, List.of(new NodeAddress(self, "127.0.0.1", 1, 1, 1)));
         ExecutorService starting = Executors.newSingleThreadExecutor();
         try (PeerLinks links = new PeerLinks(alone, Optional.empty())) {
             Formation formation = formation(alone, links, directory);
-            formation.calledBy(new NodeAddress(new NodeId("n2"), "127.0.0.1", 1, 1, running.getPort(), 1));
+            formation.calledBy(new NodeAddress(new NodeId("n2"), "127.0.0.1", 1, 1, running.getPort()));
 
             Future<String> formed = starting.submit(formation::await);
 
@@ -148,7 +148,7 @@ final class FormationTest {
         return new Members(
                 new NodeId(nodes[0]),
                 Stream.of(nodes)
-                        .map(node -> new NodeAddress(new NodeId(node), "127.0.0.1", 1, 1, 1, 1))
+                        .map(node -> new NodeAddress(new NodeId(node), "127.0.0.1", 1, 1, 1))
                         .toList());
     }
 
@@ -175,8 +175,8 @@ final class FormationTest {
         return new Members(
                 new NodeId(self),
                 List.of(
-                        new NodeAddress(new NodeId(self), "127.0.0.1", 1, 1, 1, 1),
-                        new NodeAddress(new NodeId(other), "127.0.0.1", 1, 1, otherPort, 1)));
+                        new NodeAddress(new NodeId(self), "127.0.0.1", 1, 1, 1),
+                        new NodeAddress(new NodeId(other), "127.0.0.1", 1, 1, otherPort)));
     }
 
     private static Server serve(StatusResponse status) throws IOException {

@@ -48,7 +48,7 @@ final class MemberChangesTest {
                 now -> now.add(address(4)),
                 now -> now.remove(node(3)),
                 now -> now.replace(address(3)),
-                now -> now.move(new NodeAddress(node(3), "new", 1, 2, 3, 4)));
+                now -> now.move(new NodeAddress(node(3), "new", 1, 2, 3)));
         for (var request : requests) {
             Membership once = request.apply(running(THREE, 1, 2));
             assertThat(once.epoch()).isOne();
@@ -58,8 +58,20 @@ final class MemberChangesTest {
 
     @Test
     void twoNodesCannotShareAnAddress() {
-        assertThatThrownBy(() -> running(THREE, 1).add(new NodeAddress(node(4), "host1", 4, 5, 6, 7)))
-                .hasMessage("host1:4 would be used twice");
+        assertThatThrownBy(() -> running(THREE, 1).add(new NodeAddress(node(4), "host1", 3, 5, 6)))
+                .hasMessage("host1:3 would be used twice");
+    }
+
+    /** Release 0.4.0 changes no members while a port is used twice. */
+    @Test
+    void aStoredRaftPortGivesWayToAServer() {
+        NodeAddress neighbour = new NodeAddress(node(4), "host1", 4, 5, 6);
+
+        Membership added = running(THREE, 1).add(neighbour);
+
+        assertThat(added.members()).map(member -> member.address().raftPort()).containsExactly(7, 4, 4, 8);
+        assertThat(running(added, 1).add(neighbour)).isEqualTo(added);
+        assertThat(running(added, 1).move(address(1))).isEqualTo(added);
     }
 
     @Test
@@ -152,6 +164,6 @@ final class MemberChangesTest {
     }
 
     private static NodeAddress address(int number) {
-        return new NodeAddress(node(number), "host" + number, 1, 2, 3, 4);
+        return new NodeAddress(node(number), "host" + number, 1, 2, 3);
     }
 }

@@ -284,7 +284,6 @@ final class EdgeServerTest {
                             "0.1.0",
                             2,
                             0,
-                            "r",
                             MemberState.ACTIVE,
                             2,
                             new Administration.Disk(0, 0, false, 0, 0),

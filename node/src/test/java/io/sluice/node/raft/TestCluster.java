@@ -129,7 +129,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     void start(NodeId node, RaftLimits limits, RaftParts parts) throws IOException {
-        RaftConfig config = adjust.apply(RaftConfig.of(node, "test", peers, root.resolve(node.value())).with(limits));
+        RaftConfig config = adjust.apply(
+                RaftConfig.of(node, "test", peers, root.resolve(node.value())).with(limits));
         PeerPort port = new PeerPort(config);
         try {
             hosts.put(node, RaftHost.start(config, parts));

@@ -37,7 +37,7 @@ public record ClusterSettings(
         Set<String> addresses = new HashSet<>();
         for (MemberSettings member : members) {
             RangeCheck.holds(ids.add(member.id()), "members", "node id " + member.id() + " is used twice");
-            for (int port : new int[] {member.grpcPort(), member.httpPort(), member.peerPort(), member.raftPort()}) {
+            for (int port : new int[] {member.grpcPort(), member.httpPort(), member.peerPort()}) {
                 String address = member.host() + ":" + port;
                 RangeCheck.holds(
                         addresses.add(address), "members", address + " is used twice; every port must be different");

@@ -10,6 +10,9 @@ final class KeySuggestion {
 
     /** The error message for an unknown key, with the closest valid key, or all valid keys if none is close. */
     static String complaint(List<String> valid, String unknown) {
+        if (unknown.equals("raftPort")) {
+            return "Raft uses peerPort since 0.5.0: delete raftPort from every member, and start again";
+        }
         String wanted = plain(unknown);
         String nearest = valid.stream()
                 .min(Comparator.comparingInt(key -> distance(wanted, plain(key))))

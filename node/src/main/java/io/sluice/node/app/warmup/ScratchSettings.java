@@ -33,7 +33,7 @@ record ScratchSettings(String name, String secret, List<NodeConfig> nodes, Optio
     static final String HOST = "127.0.0.1";
 
     private static final int NODES = 2;
-    private static final int PORTS_PER_NODE = 4;
+    private static final int PORTS_PER_NODE = 3;
 
     /** Small buffers and few threads, and a quick end. */
     private static final Map<String, String> FIXED = Map.ofEntries(
@@ -128,8 +128,8 @@ record ScratchSettings(String name, String secret, List<NodeConfig> nodes, Optio
     }
 
     private static String member(String id, List<Integer> ports) {
-        return "{id: %s, host: %s, grpcPort: %s, httpPort: %s, peerPort: %s, raftPort: %s}"
-                .formatted(id, HOST, ports.get(0), ports.get(1), ports.get(2), ports.get(3));
+        return "{id: %s, host: %s, grpcPort: %s, httpPort: %s, peerPort: %s}"
+                .formatted(id, HOST, ports.get(0), ports.get(1), ports.get(2));
     }
 
     private static List<Integer> freePorts(int count) throws IOException {

@@ -105,7 +105,7 @@ public final class AdminEndpoint implements BindableService {
                         .setLastBackupMillis(node.disk().lastBackupMillis())
                         .setVersion(node.version())
                         .setFormat(node.format())
-                        .setRaftAddress(node.raftAddress())
+                        .setRaftAddress(node.peerAddress())
                         .setMemberState(node.state().name())
                         .setTabletsVoting(node.tabletsVoting())
                         .setClockDifferenceMillis(node.clockDifferenceMillis()));

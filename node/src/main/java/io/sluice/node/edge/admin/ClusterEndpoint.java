@@ -50,9 +50,8 @@ public record ClusterEndpoint(
 
     private AddNodeResponse add(ApiCall call, AddNodeRequest request) {
         NodeId node = AdminBinder.node(request.getNode().getNodeId()).orThrow();
-        NodeAddress address = merged(
-                request.getNode(),
-                new NodeAddress(node, "", FIRST_PORT, FIRST_PORT + 1, FIRST_PORT + 2, FIRST_PORT + 3));
+        NodeAddress address =
+                merged(request.getNode(), new NodeAddress(node, "", FIRST_PORT, FIRST_PORT + 1, FIRST_PORT + 2));
         return AddNodeResponse.newBuilder()
                 .setEpoch(change(call, now -> now.add(address)))
                 .build();
@@ -108,8 +107,7 @@ public record ClusterEndpoint(
                 host,
                 port(given.getGrpcPort(), before.grpcPort()),
                 port(given.getHttpPort(), before.httpPort()),
-                port(given.getPeerPort(), before.peerPort()),
-                port(given.getRaftPort(), before.raftPort()));
+                port(given.getPeerPort(), before.peerPort()));
     }
 
     private static int port(int given, int before) {

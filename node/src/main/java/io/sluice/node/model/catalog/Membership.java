@@ -5,6 +5,8 @@ import io.sluice.node.model.PeerId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -57,11 +59,24 @@ public record Membership(long epoch, List<ClusterMember> members) {
 
     /** The next epoch, with this member added or changed. */
     public Membership with(ClusterMember member) {
-        return of(epoch + 1, Stream.concat(without(member.node()).members.stream(), Stream.of(member)));
+        return next(Stream.concat(allBut(member.node()), Stream.of(member)).toList());
     }
 
     /** The next epoch, without this node. */
     public Membership without(NodeId node) {
-        return of(epoch + 1, members.stream().filter(member -> !member.node().equals(node)));
+        return next(allBut(node).toList());
+    }
+
+    private Stream<ClusterMember> allBut(NodeId node) {
+        return members.stream().filter(member -> !member.node().equals(node));
+    }
+
+    private Membership next(List<ClusterMember> changed) {
+        Set<String> used = new TreeSet<>();
+        changed.forEach(member -> used.addAll(member.address().all()));
+        return of(
+                epoch + 1,
+                changed.stream()
+                        .map(member -> member.withAddress(member.address().withUnusedRaftPort(used))));
     }
 }

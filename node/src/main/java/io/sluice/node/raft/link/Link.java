@@ -1,7 +1,6 @@
 package io.sluice.node.raft.link;
 
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

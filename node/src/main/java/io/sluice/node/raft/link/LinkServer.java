@@ -1,17 +1,12 @@
 package io.sluice.node.raft.link;
 
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.Channel;
 import io.sluice.node.raft.api.RaftConfig;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the links of other nodes, which a {@link SharedPort} has accepted. */
 public final class LinkServer {

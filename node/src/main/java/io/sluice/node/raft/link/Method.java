@@ -21,19 +21,15 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  *
  * @param code the type of its frames
  */
-public record Method<Q extends MessageLite, R extends MessageLite>(
-        int code, Parser<Q> requests, Parser<R> replies) {
-    public static final Method<AppendEntriesRequestProto, AppendEntriesReplyProto> APPEND = new Method<>(
-            16, AppendEntriesRequestProto.parser(), AppendEntriesReplyProto.parser());
-    public static final Method<InstallSnapshotRequestProto, InstallSnapshotReplyProto> SNAPSHOT = new Method<>(
-            17, InstallSnapshotRequestProto.parser(), InstallSnapshotReplyProto.parser());
+public record Method<Q extends MessageLite, R extends MessageLite>(int code, Parser<Q> requests, Parser<R> replies) {
+    public static final Method<AppendEntriesRequestProto, AppendEntriesReplyProto> APPEND =
+            new Method<>(16, AppendEntriesRequestProto.parser(), AppendEntriesReplyProto.parser());
+    public static final Method<InstallSnapshotRequestProto, InstallSnapshotReplyProto> SNAPSHOT =
+            new Method<>(17, InstallSnapshotRequestProto.parser(), InstallSnapshotReplyProto.parser());
     public static final Method<RequestVoteRequestProto, RequestVoteReplyProto> VOTE =
             new Method<>(18, RequestVoteRequestProto.parser(), RequestVoteReplyProto.parser());
     public static final Method<StartLeaderElectionRequestProto, StartLeaderElectionReplyProto> START_ELECTION =
-            new Method<>(
-                    19,
-                    StartLeaderElectionRequestProto.parser(),
-                    StartLeaderElectionReplyProto.parser());
+            new Method<>(19, StartLeaderElectionRequestProto.parser(), StartLeaderElectionReplyProto.parser());
 
     /** Request and reply are messages of the layer above. Ratis has no such call. */
     public static final Method<BytesValue, BytesValue> STATUS =

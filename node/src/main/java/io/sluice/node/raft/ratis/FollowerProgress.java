@@ -1,7 +1,6 @@
 package io.sluice.node.raft.ratis;
 
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +67,7 @@ final class FollowerProgress {
     }
 
     private boolean isDue() {
-        return !paused
-                && (!probed || follower.getNextIndex() <= lastIndex)
-                && inFlight < inFlightMax;
+        return !paused && (!probed || follower.getNextIndex() <= lastIndex) && inFlight < inFlightMax;
     }
 
     /** Records an append of {@code count} entries, or that there are none. False if it must not be sent. */

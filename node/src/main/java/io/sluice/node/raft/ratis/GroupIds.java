@@ -2,7 +2,6 @@ package io.sluice.node.raft.ratis;
 
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.api.RaftPeers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -338,16 +338,15 @@ final class LinkAppender extends LogAppenderBase {
 
     /** @param ended gets the reply, if one came, before anything more is sent */
     private void onReply(
-            CompletableFuture<AppendEntriesReplyProto> call,
-            Consumer<Optional<AppendEntriesReplyProto>> ended) {
+            CompletableFuture<AppendEntriesReplyProto> call, Consumer<Optional<AppendEntriesReplyProto>> ended) {
         var unused = call.whenComplete((reply, thrown) -> whileLeading(() -> {
-                    ended.accept(Optional.ofNullable(reply));
-                    if (reply != null) {
-                        heard(reply);
-                    }
-                    sendOnPool();
-                    scheduleCommitNotice();
-                }));
+            ended.accept(Optional.ofNullable(reply));
+            if (reply != null) {
+                heard(reply);
+            }
+            sendOnPool();
+            scheduleCommitNotice();
+        }));
     }
 
     /**

@@ -68,7 +68,7 @@ public final class AddressGuard {
         for (NodeAddress member : members) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(member.host())) {
-                    IntStream.of(member.grpcPort(), member.httpPort(), member.peerPort(), member.raftPort())
+                    IntStream.of(member.grpcPort(), member.httpPort(), member.peerPort())
                             .forEach(port -> found.add(new InetSocketAddress(address, port)));
                 }
             } catch (UnknownHostException e) {

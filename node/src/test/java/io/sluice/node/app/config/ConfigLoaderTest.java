@@ -43,7 +43,7 @@ class ConfigLoaderTest {
                 "SLUICE_LOGGING_FORMAT",
                 "json",
                 "SLUICE_CLUSTER_MEMBERS",
-                "[{id: n1, host: a, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4}]");
+                "[{id: n1, host: a, grpcPort: 1, httpPort: 2, peerPort: 3}]");
 
         NodeConfig config = load("storage: {blockCacheBytes: 512MB}", environment);
 
@@ -69,8 +69,8 @@ class ConfigLoaderTest {
         String members = """
                 cluster:
                   members:
-                    - {id: n1, host: a.test, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4}
-                    - {id: n2, host: b.test, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4}
+                    - {id: n1, host: a.test, grpcPort: 1, httpPort: 2, peerPort: 3}
+                    - {id: n2, host: b.test, grpcPort: 1, httpPort: 2, peerPort: 3}
                 """;
 
         assertThat(load(members).warning()).get().asString().contains("bindAddress");
@@ -186,11 +186,22 @@ class ConfigLoaderTest {
     @Test
     void refusesAPortThatIsGivenTwice() {
         String yaml = "cluster: {members: ["
-                + "{id: n1, host: h, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4},"
-                + "{id: n2, host: h, grpcPort: 5, httpPort: 6, peerPort: 7, raftPort: 4}]}";
+                + "{id: n1, host: h, grpcPort: 1, httpPort: 2, peerPort: 3},"
+                + "{id: n2, host: h, grpcPort: 5, httpPort: 6, peerPort: 3}]}";
 
         assertThatThrownBy(() -> load(yaml))
-                .hasMessage("cluster.members: h:4 is used twice; every port must be different");
+                .hasMessage("cluster.members: h:3 is used twice; every port must be different");
+    }
+
+    @Test
+    void aRaftPortIsRefusedWithTheStepToTake() {
+        String members = "[{id: n1, host: h, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4}]";
+        String complaint = "cluster.members.0.raftPort: Raft uses peerPort since 0.5.0:"
+                + " delete raftPort from every member, and start again";
+
+        assertThatThrownBy(() -> load("cluster: {members: " + members + "}")).hasMessage(complaint);
+        assertThatThrownBy(() -> load("", Map.of("SLUICE_CLUSTER_MEMBERS", members)))
+                .hasMessage(complaint + " (from SLUICE_CLUSTER_MEMBERS)");
     }
 
     @Test

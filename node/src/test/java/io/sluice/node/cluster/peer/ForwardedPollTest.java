@@ -56,7 +56,7 @@ final class ForwardedPollTest {
             .start();
     private final PeerLink link = new PeerLink(
             new NodeAddress(
-                    new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, server.getPort(), 0),
+                    new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, server.getPort()),
             Optional.empty());
 
     ForwardedPollTest() throws IOException {}

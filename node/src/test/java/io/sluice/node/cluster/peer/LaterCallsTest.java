@@ -135,7 +135,7 @@ final class LaterCallsTest {
                 .start();
         server = Optional.of(started);
         return new NodeAddress(
-                new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, started.getPort(), 0);
+                new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, started.getPort());
     }
 
     private record Hearing<T>(List<T> heard) implements StreamObserver<T> {

@@ -25,7 +25,7 @@ final class PeerLinkTest {
     void aPeerThatIsGoneIsTriedAgainWithoutEverLongerPauses() throws IOException {
         try (ServerSocket door = new ServerSocket(Ports.free(), ATTEMPTS, InetAddress.getLoopbackAddress())) {
             NodeAddress address = new NodeAddress(
-                    new NodeId("n2"), door.getInetAddress().getHostAddress(), 0, 0, door.getLocalPort(), 0);
+                    new NodeId("n2"), door.getInetAddress().getHostAddress(), 0, 0, door.getLocalPort());
             try (PeerLink link = new PeerLink(address, Optional.empty())) {
                 assertThatThrownBy(() -> {
                             door.close();

@@ -42,8 +42,8 @@ final class ProbesTest {
         Members members = new Members(
                 SELF,
                 List.of(
-                        new NodeAddress(SELF, "127.0.0.1", 1, 1, 1, 1),
-                        new NodeAddress(OTHER, "127.0.0.1", 1, 1, other.getPort(), 1)));
+                        new NodeAddress(SELF, "127.0.0.1", 1, 1, 1),
+                        new NodeAddress(OTHER, "127.0.0.1", 1, 1, other.getPort())));
         RaftConfig config = RaftConfig.of(SELF, "test", new TreeMap<>(Map.of(SELF, "127.0.0.1:1")), folder);
         try (LinkThreads threads = new LinkThreads();
                 Links raft = new Links(config, threads);

@@ -17,7 +17,7 @@ final class ReachabilityTest {
         return new Members(
                 new NodeId("n1"),
                 Stream.of(ids)
-                        .map(id -> new NodeAddress(new NodeId(id), "127.0.0.1", 1, 2, 3, 4))
+                        .map(id -> new NodeAddress(new NodeId(id), "127.0.0.1", 1, 2, 3))
                         .toList());
     }
 

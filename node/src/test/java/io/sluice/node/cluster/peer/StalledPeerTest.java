@@ -219,7 +219,7 @@ final class StalledPeerTest {
                 .start();
         server = Optional.of(started);
         return new NodeAddress(
-                new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, started.getPort(), 0);
+                new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, started.getPort());
     }
 
     private static List<CompletableFuture<Reply>> callMany(PeerLink link) {

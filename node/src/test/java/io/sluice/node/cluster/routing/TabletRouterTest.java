@@ -46,7 +46,7 @@ final class TabletRouterTest {
     private static final Members MEMBERS = new Members(
             new NodeId("n1"),
             Stream.of("n1", "n2", "n3")
-                    .map(id -> new NodeAddress(new NodeId(id), "127.0.0.1", 1, 2, 3, 4))
+                    .map(id -> new NodeAddress(new NodeId(id), "127.0.0.1", 1, 2, 3))
                     .toList());
 
     @Test

@@ -48,7 +48,7 @@ final class UnheardPollTest {
     private final OneTablet tablet = new OneTablet();
     private final ManualTimer timer = new ManualTimer();
     private final CatalogCache catalog = new CatalogCache(tablet);
-    private final Members members = new Members(SELF, List.of(new NodeAddress(SELF, "127.0.0.1", 0, 0, 0, 0)));
+    private final Members members = new Members(SELF, List.of(new NodeAddress(SELF, "127.0.0.1", 0, 0, 0)));
     private final Leadership leadership = new Leadership(
             () -> tablet,
             () -> catalog,

@@ -5,14 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import java.net.InetSocketAddress;
-import io.sluice.node.raft.PeerPort;
 import io.sluice.node.fixture.Ports;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.PeerPort;
 import io.sluice.node.raft.api.RaftConfig;
-import io.sluice.node.raft.ratis.GroupIds;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,20 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,12 +169,17 @@ final class LinksTest {
 
     @Test
     void aPeerPortThatSpeaksOnlyGrpcGetsNoRequestUntilItsNodeIsUpgraded() throws IOException {
-        Server old = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).build().start();
+        Server old = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                .build()
+                .start();
         open(old::shutdownNow);
         Relay relay = open(new Relay(old.getPort()));
         Links links = caller(relay.port());
 
-        assertThat(append(links, 0, 1)).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("0.4.0 or later");
+        assertThat(append(links, 0, 1))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("0.4.0 or later");
         relay.redirect(serve("n2"));
 
         assertThat(append(links, 1, 1)).succeedsWithin(TIMEOUT);

@@ -133,7 +133,7 @@ final class HttpPosterTest {
 
     @Test
     void theClustersOwnPortsStayClosed() {
-        guard.protect(List.of(new NodeAddress(new NodeId("n1"), "127.0.0.1", 1, port(), 2, 3)));
+        guard.protect(List.of(new NodeAddress(new NodeId("n1"), "127.0.0.1", 1, port(), 2)));
         assertThat(post("http://hook.test:" + port() + "/200", PATIENT).verdict())
                 .isEqualTo(Verdict.REFUSED);
     }

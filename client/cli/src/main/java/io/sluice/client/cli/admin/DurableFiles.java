@@ -14,7 +14,11 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     public static void write(Path file, String text) throws IOException {
-        write(file, text.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void write(Path file, byte[] content) throws IOException {
+        write(file, content, "rw-r--r--");
     }
 
     private static void write(Path file, byte[] content, String permissions) throws IOException {

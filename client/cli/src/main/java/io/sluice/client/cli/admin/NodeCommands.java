@@ -5,6 +5,7 @@ import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,18 +49,19 @@ public final class NodeCommands {
 
         @Option(
                 names = "--ports",
-                paramLabel = "GRPC[,HTTP,PEER,RAFT]",
-                defaultValue = "0,0,0,0",
-                description = "Its four ports, or the first of four in a row (default: as they are; 4565 if new).")
+                paramLabel = "GRPC[,HTTP,PEER]",
+                defaultValue = "0,0,0",
+                description = "Its three ports, or the first of three in a row (default: as they are; 4565 if new).")
         private String ports;
 
         MemberClient.Location location() {
-            if (!ports.matches("\\d{1,5}((,\\d{1,5}){3})?")) {
-                throw new IllegalArgumentException("--ports takes one port, or four separated by commas");
+            if (!ports.matches("\\d{1,5}((,\\d{1,5}){2,3})?")) {
+                throw new IllegalArgumentException("--ports takes one port, or three separated by commas");
             }
             int[] given =
                     Stream.of(ports.split(",")).mapToInt(Integer::parseInt).toArray();
-            IntUnaryOperator port = index -> given.length == 1 ? given[0] + index : given[index];
+            // Only a node of 0.4.0 reads the fourth, which was the port of Raft.
+            IntUnaryOperator port = index -> given.length == 1 ? given[0] + index : Arrays.copyOf(given, 4)[index];
             return new MemberClient.Location(
                     node, host, port.applyAsInt(0), port.applyAsInt(1), port.applyAsInt(2), port.applyAsInt(3));
         }
@@ -78,7 +80,7 @@ public final class NodeCommands {
                         () -> Map.of(
                                 "nodes", members.stream().map(ListNodes::object).toList()),
                         () -> Output.table(
-                                List.of("NODE", "STATE", "REACHABLE", "GRPC", "RAFT", "VOTES ON"),
+                                List.of("NODE", "STATE", "REACHABLE", "GRPC", "PEER", "VOTES ON"),
                                 members.stream()
                                         .map(member -> object(member).values().stream()
                                                 .map(String::valueOf)
@@ -93,7 +95,7 @@ public final class NodeCommands {
             object.put("state", member.state().toLowerCase(Locale.ROOT));
             object.put("reachable", member.reachable());
             object.put("grpc_address", member.grpcAddress());
-            object.put("raft_address", member.raftAddress());
+            object.put("peer_address", member.peerAddress());
             object.put("tablets_voting", member.tabletsVoting());
             return object;
         }

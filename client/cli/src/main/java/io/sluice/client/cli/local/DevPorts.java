@@ -6,19 +6,18 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 
-/** The ports of {@code sluice dev}. Those between nodes are any free ones, because no other node comes. */
-record DevPorts(int http, int grpc, int peer, int raft) {
+/** The ports of {@code sluice dev}. The one between nodes is any free one, because no other node comes. */
+record DevPorts(int http, int grpc, int peer) {
     /** Takes a free port for 0. */
     static DevPorts find(List<InetAddress> addresses, int http, int grpc) throws IOException {
         try (ServerSocket first = open(addresses.get(0), http, "--port");
                 ServerSocket second = open(addresses.get(0), grpc, "--grpc-port");
-                ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket raft = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             for (InetAddress other : addresses.subList(1, addresses.size())) {
                 open(other, first.getLocalPort(), "--port").close();
                 open(other, second.getLocalPort(), "--grpc-port").close();
             }
-            return new DevPorts(first.getLocalPort(), second.getLocalPort(), peer.getLocalPort(), raft.getLocalPort());
+            return new DevPorts(first.getLocalPort(), second.getLocalPort(), peer.getLocalPort());
         }
     }
 
@@ -34,8 +33,7 @@ record DevPorts(int http, int grpc, int peer, int raft) {
 
     /** As the setting {@code cluster.members}. */
     String asMembers() {
-        return "[{id: n1, host: 127.0.0.1, grpcPort: %s, httpPort: %s, peerPort: %s, raftPort: %s}]"
-                .formatted(grpc, http, peer, raft);
+        return "[{id: n1, host: 127.0.0.1, grpcPort: %s, httpPort: %s, peerPort: %s}]".formatted(grpc, http, peer);
     }
 
     private static ServerSocket open(InetAddress address, int port, String option) throws IOException {

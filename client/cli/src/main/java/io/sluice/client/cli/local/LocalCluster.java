@@ -161,8 +161,8 @@ record LocalCluster(Installation installation, Path data) {
         lines.addAll(List.of("cluster:", "  members:"));
         for (LocalNode member : members) {
             int port = member.grpcPort();
-            lines.add("    - {id: n%s, host: 127.0.0.1, grpcPort: %s, httpPort: %s, peerPort: %s, raftPort: %s}"
-                    .formatted(member.number(), port, port + 1, port + 2, port + 3));
+            lines.add("    - {id: n%s, host: 127.0.0.1, grpcPort: %s, httpPort: %s, peerPort: %s}"
+                    .formatted(member.number(), port, port + 1, port + 2));
         }
         if (hasTls()) {
             lines.addAll(List.of(

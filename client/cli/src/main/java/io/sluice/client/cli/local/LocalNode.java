@@ -1,5 +1,6 @@
 package io.sluice.client.cli.local;
 
+import io.sluice.client.cli.admin.DurableFiles;
 import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import java.io.IOException;
@@ -28,6 +29,9 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
     private static final String SHARED_WARM_UP_MAX = "18s";
 
     private static final Pattern SETS_WARM_UP_MAX = Pattern.compile("^[^#\\n]*warmUpMax", Pattern.MULTILINE);
+    /** In a member's braces, as {@code sluice up} wrote it before 0.5.0, or on a line of its own. */
+    private static final Pattern RAFT_PORT = Pattern.compile(", *raftPort: *\\d+|(?m)^ +raftPort:.*\\R");
+
     private static final int POLL_MILLIS = 100;
 
     enum State {
@@ -106,6 +110,7 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
             return;
         }
         requireFree(grpcPort);
+        removeRaftPorts();
         ProcessBuilder node = new ProcessBuilder(
                 "bash",
                 "-c",
@@ -128,6 +133,16 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();
         Files.writeString(folder.resolve("pid"), started.pid() + "\n");
+    }
+
+    /** A node refuses that setting, but 0.4.0 needs it, so the former file is kept for a rollback. */
+    private void removeRaftPorts() throws IOException {
+        String before = Files.readString(configuration(), StandardCharsets.ISO_8859_1);
+        String after = RAFT_PORT.matcher(before).replaceAll("");
+        if (!after.equals(before)) {
+            Files.copy(configuration(), folder.resolve("node.yaml.old"), StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.write(configuration(), after.getBytes(StandardCharsets.ISO_8859_1));
+        }
     }
 
     /** Asks it to stop; returns false if it had no process. */
