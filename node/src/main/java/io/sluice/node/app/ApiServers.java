@@ -472,7 +472,7 @@ final class ApiServers {
                         .encryptionKeys()
                         .needed())
                 .setTierLocation(tier.description().getLocation())
-                .setTierListed(tier.objects().tier().blocks().canList())
+                .setTierListed(true)
                 .setSealingFile(!sealing.file().isEmpty())
                 .setSealingPath(sealing.file())
                 .build();

@@ -193,6 +193,7 @@ final class Node {
         readiness.note(running.serving()::notice);
         readiness.note(() -> running.serving().stalled().notice());
         readiness.note(running.serving()::damageNotice);
+        readiness.note(running.serving()::olderNodes);
         readiness.note(() ->
                 running.router().origin().filter(CatalogReply.Origin::paused).map(paused -> Recovery.PAUSED));
     }

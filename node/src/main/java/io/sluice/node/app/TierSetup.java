@@ -53,7 +53,7 @@ record TierSetup(TierReader reader, ObjectOperations objects, DescribeTierRespon
             duty.tasks().forEach((name, task) -> tasks.every(TierDuty.ROUND_MILLIS, name, task));
             TierScrubber scrubber = new TierScrubber(objects, dataDir.resolve("tier-scrub.txt"));
             tasks.every(TierScrubber.ROUND_MILLIS, "tier-scrub", new TierTask("scrub", running.tierReport(), () -> {
-                if (running.tablets().leads(TabletId.CATALOG) && tier.blocks().canList()) {
+                if (running.tablets().leads(TabletId.CATALOG)) {
                     scrubber.round();
                 }
             }));

@@ -41,10 +41,7 @@ public final class MemberAdministration {
 
     /** The members as the catalog's leader has them now, and the status of each. */
     public MemberChanges read(long deadlineNanos) {
-        if (Math.max(router.format(TabletId.CATALOG), formation.foundingFormat()) < Format.THIRD
-                && members.membership().epoch() == 0) {
-            throw new Refusal(Refusal.Reason.CONFLICT, "members can change only after 'sluice cluster finalize'");
-        }
+
         Reply reply = router.query(TabletId.CATALOG, new CatalogQuery.GetMembers(), deadlineNanos)
                 .join();
         formation.adopt(((CatalogReply.Members) reply).membership());

@@ -1,6 +1,5 @@
 package io.sluice.node.cluster;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
@@ -87,8 +86,7 @@ public record ShrinkGuard(
             }
             return response.getWhole() ? FileVerdict.WHOLE : FileVerdict.PENDING;
         } catch (StatusRuntimeException e) {
-            // An earlier release cannot verify.
-            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? FileVerdict.WHOLE : FileVerdict.PENDING;
+            return FileVerdict.PENDING;
         }
     }
 }

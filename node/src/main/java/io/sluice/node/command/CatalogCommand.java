@@ -99,10 +99,6 @@ public sealed interface CatalogCommand extends Command {
             this(name, false);
         }
 
-        @Override
-        public int formatMin() {
-            return Math.max(name.kind().formatMin(), early ? Format.SECOND : Format.FIRST);
-        }
 
         @Override
         public boolean addsData() {
@@ -195,10 +191,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Stores a new access key. Replies with {@link CatalogReply.Keys} that contains it, or rejects. */
     record PutKey(@Proto(inline = true) AccessKey key) implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return key.isRole() ? Format.ROLES : Format.FIRST;
-        }
 
         @Override
         public boolean addsData() {
@@ -234,10 +226,6 @@ public sealed interface CatalogCommand extends Command {
     /** Replaces the members. Rejected unless the epoch follows the stored one. */
     record SetMembers(Membership membership) implements CatalogCommand {
 
-        @Override
-        public int formatMin() {
-            return Format.THIRD;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -247,10 +235,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Replaces the placement if its epoch is the stored one. Replies with {@link CatalogReply.TabletsAdded}. */
     record SetPlacement(Placement placement, int addedTablets) implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -261,10 +245,6 @@ public sealed interface CatalogCommand extends Command {
     /** Like {@link Reserve}, but a new resource takes so many spare tablets for itself. */
     record ReserveDedicated(@Proto(inline = true) ResourceName name, boolean early, int tablets)
             implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public boolean addsData() {
@@ -297,10 +277,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Replaces the keys of encryption at rest. Rejected unless the epoch follows the stored one. */
     record SetEncryptionKeys(EncryptionKeys keys) implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return keys.retiredByForce().isEmpty() ? Format.EIGHTH : Format.KEY_USAGE;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -318,10 +294,6 @@ public sealed interface CatalogCommand extends Command {
             this(epoch, set, new ResourceId(0));
         }
 
-        @Override
-        public int formatMin() {
-            return from.value() == 0 ? Format.ABANDONED_TABLETS : Format.BOUNDED_ENTRIES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -331,10 +303,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Replaces the stored secret of an access key by its encryption, unless the key was created again meanwhile. */
     record EncryptSecret(String id, long createdMillis, Bytes secret) implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return Format.KEY_USAGE;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -344,10 +312,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Replaces the quota of an account, or the default. */
     record SetQuota(String account, Quota quota) implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return Format.QUOTAS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -357,10 +321,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Records the quota on bytes that an account has reached; 0 once it has room again. */
     record SetQuotaReached(String account, long reachedBytes) implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return Format.QUOTAS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -370,10 +330,6 @@ public sealed interface CatalogCommand extends Command {
 
     /** Counts a bounded number of the resources from earlier formats towards their accounts. */
     record CountResources() implements CatalogCommand {
-        @Override
-        public int formatMin() {
-            return Format.QUOTAS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

@@ -69,10 +69,6 @@ public sealed interface CatalogQuery extends Query {
 
     /** Finds an active resource in the catalog by name. Replies with {@link CatalogReply.Placed} or rejects. */
     record Locate(@Proto(inline = true) ResourceName name) implements CatalogQuery {
-        @Override
-        public int formatMin() {
-            return name.kind().formatMin();
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
@@ -94,10 +90,6 @@ public sealed interface CatalogQuery extends Query {
             this(kind, account, prefix, after, namesMax, Limits.PAGE_MAX);
         }
 
-        @Override
-        public int formatMin() {
-            return kind.formatMin();
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
@@ -141,10 +133,6 @@ public sealed interface CatalogQuery extends Query {
     /** Reads the members. */
     record GetMembers() implements CatalogQuery {
 
-        @Override
-        public int formatMin() {
-            return Format.THIRD;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -157,10 +145,6 @@ public sealed interface CatalogQuery extends Query {
         /** Asks for the masks that resources begin with, by their numbers. */
         public static final ResourceId ALL = new ResourceId(0);
 
-        @Override
-        public int formatMin() {
-            return Format.SIXTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -170,10 +154,6 @@ public sealed interface CatalogQuery extends Query {
 
     /** Replies with {@link CatalogReply.Names} that has the resource's name, or none. */
     record GetName(ResourceId resource) implements CatalogQuery {
-        @Override
-        public int formatMin() {
-            return Format.SIXTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -185,10 +165,6 @@ public sealed interface CatalogQuery extends Query {
     record ListHeld(TabletId tablet) implements CatalogQuery {
         public static final int NAMES_MAX = 10_000;
 
-        @Override
-        public int formatMin() {
-            return Format.ABANDONED_TABLETS;
-        }
 
         @Override
         public boolean scans() {
@@ -203,10 +179,6 @@ public sealed interface CatalogQuery extends Query {
 
     /** Replies with {@link CatalogReply.Origin}. */
     record GetOrigin() implements CatalogQuery {
-        @Override
-        public int formatMin() {
-            return Format.CHECKED_TIER;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -216,10 +188,6 @@ public sealed interface CatalogQuery extends Query {
 
     /** Reads the accounts from an id on. Replies with {@link CatalogReply.Accounts}. */
     record ListAccounts(String from, int countMax) implements CatalogQuery {
-        @Override
-        public int formatMin() {
-            return Format.QUOTAS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -234,10 +202,6 @@ public sealed interface CatalogQuery extends Query {
      * @param account whose resources are wanted; empty for those of all
      */
     record GetUsage(String account, int resourcesMax, String accountsFrom, int accountsMax) implements CatalogQuery {
-        @Override
-        public int formatMin() {
-            return Format.QUOTAS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

@@ -26,11 +26,10 @@ public sealed interface Command
     long CLEARING_BYTES = 1 << 20;
 
     /**
-     * Lowest format version of a tablet whose log may contain this command. Override it in a command that a later
-     * format introduced, or that uses a field of a later format. Tablets with a lower format reject the command.
+     * Lowest format of a tablet that takes this command. Override it only in a command that needs a format above {@link Format#LOWEST_SERVED}, for itself or for one of its fields.
      */
     default int formatMin() {
-        return Format.FIRST;
+        return Format.LOWEST_SERVED;
     }
 
     /** The resource that a long poll waits for; empty for commands that never wait. */

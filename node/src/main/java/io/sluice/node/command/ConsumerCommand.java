@@ -20,10 +20,6 @@ import java.util.TreeMap;
 public sealed interface ConsumerCommand extends Command {
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.FOURTH;
-    }
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
@@ -111,7 +107,7 @@ public sealed interface ConsumerCommand extends Command {
     record UpdatePipe(Pipe pipe, boolean replacesSecret) implements ConsumerCommand {
         @Override
         public int formatMin() {
-            return Math.max(pipe.formatMin(), replacesSecret ? Format.REPLACED_SECRETS : Format.HANDLER_PIPES);
+            return pipe.formatMin();
         }
 
         @Override
@@ -122,10 +118,6 @@ public sealed interface ConsumerCommand extends Command {
 
     /** Pauses a pipe, or resumes it and forgets its last error. */
     record PausePipe(ResourceId source, String group, boolean paused) implements ConsumerCommand {
-        @Override
-        public int formatMin() {
-            return Format.HANDLER_PIPES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -143,10 +135,6 @@ public sealed interface ConsumerCommand extends Command {
             this(source, group, error, 0);
         }
 
-        @Override
-        public int formatMin() {
-            return endedStep == 0 ? Format.HANDLER_PIPES : Format.ENDED_STEPS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -247,10 +235,6 @@ public sealed interface ConsumerCommand extends Command {
             checkpoints = List.copyOf(checkpoints);
         }
 
-        @Override
-        public int formatMin() {
-            return Format.SIXTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -267,10 +251,6 @@ public sealed interface ConsumerCommand extends Command {
             positions = List.copyOf(positions);
         }
 
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -298,7 +278,7 @@ public sealed interface ConsumerCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Math.max(Format.PIPE_RESOURCES, pipe.formatMin());
+            return pipe.formatMin();
         }
 
         @Override
@@ -313,7 +293,7 @@ public sealed interface ConsumerCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Math.max(Format.PIPE_RESOURCES, Creator.formatMin(creator));
+            return Creator.formatMin(creator);
         }
 
         @Override
@@ -328,7 +308,7 @@ public sealed interface ConsumerCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Math.max(Format.PIPE_RESOURCES, plan.format());
+            return Math.max(Format.LOWEST_SERVED, plan.format());
         }
 
         @Override
@@ -340,10 +320,6 @@ public sealed interface ConsumerCommand extends Command {
     /** Stores the columns of a schema; none delete it. */
     record PutSchema(String account, String name, String columns) implements ConsumerCommand {
 
-        @Override
-        public int formatMin() {
-            return Format.PIPE_RESOURCES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

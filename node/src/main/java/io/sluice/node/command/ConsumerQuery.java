@@ -10,10 +10,6 @@ import io.sluice.node.model.ResourceKind;
 public sealed interface ConsumerQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.FOURTH;
-    }
 
     /** Visitor with one method per query. */
     interface Rules<T, R> {
@@ -79,10 +75,6 @@ public sealed interface ConsumerQuery extends Query {
     /** Reads one resource of a pipe. An empty id lists all, without settings, tags and policies. */
     record FindResources(ResourceKind kind, String account, String id) implements ConsumerQuery {
 
-        @Override
-        public int formatMin() {
-            return Format.PIPE_RESOURCES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -93,10 +85,6 @@ public sealed interface ConsumerQuery extends Query {
     /** Lists the schemas of an account. */
     record ListSchemas(String account) implements ConsumerQuery {
 
-        @Override
-        public int formatMin() {
-            return Format.PIPE_RESOURCES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

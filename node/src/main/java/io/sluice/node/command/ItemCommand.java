@@ -16,10 +16,6 @@ import java.util.Optional;
 public sealed interface ItemCommand extends Command {
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.FOURTH;
-    }
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
@@ -116,10 +112,6 @@ public sealed interface ItemCommand extends Command {
             List<String> removedIndexes,
             Optional<Boolean> deletionProtected)
             implements ItemCommand {
-        @Override
-        public int formatMin() {
-            return Format.SEVENTH;
-        }
 
         @Override
         public boolean addsData() {
@@ -134,10 +126,6 @@ public sealed interface ItemCommand extends Command {
 
     /** Like {@link Write}, with any expressions. */
     record Evaluate(List<ExpressionWrite> writes, boolean returnsItems) implements ItemCommand {
-        @Override
-        public int formatMin() {
-            return Format.SEVENTH;
-        }
 
         @Override
         public long rowBytesMax() {

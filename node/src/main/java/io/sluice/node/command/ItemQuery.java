@@ -12,10 +12,6 @@ import java.util.List;
 public sealed interface ItemQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.FOURTH;
-    }
 
     /** Visitor with one method per query. */
     interface Rules<T, R> {
@@ -81,10 +77,6 @@ public sealed interface ItemQuery extends Query {
 
     /** Reads a table with its settings. */
     record DescribeSettings(String table) implements ItemQuery {
-        @Override
-        public int formatMin() {
-            return Format.SEVENTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -107,10 +99,6 @@ public sealed interface ItemQuery extends Query {
             int countMax,
             boolean scans)
             implements ItemQuery {
-        @Override
-        public int formatMin() {
-            return Format.SEVENTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -120,10 +108,6 @@ public sealed interface ItemQuery extends Query {
 
     /** Looks through some rows of all tables for items whose time to live is over. The first row is "". */
     record FindExpired(String from) implements ItemQuery {
-        @Override
-        public int formatMin() {
-            return Format.SEVENTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

@@ -17,9 +17,6 @@ public sealed interface OutboxMessage {
      * Lowest format version of the receiving tablet, see {@link Command#formatMin()}. The sending tablet may have a
      * later one.
      */
-    default int formatMin() {
-        return Format.FIRST;
-    }
 
     /**
      * A message on its way from one queue to another.

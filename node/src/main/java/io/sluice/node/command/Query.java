@@ -7,11 +7,10 @@ public sealed interface Query
         permits CatalogQuery, TabletQuery, QueueQuery, TopicQuery, ConsumerQuery, ItemQuery, StreamQuery {
 
     /**
-     * Lowest format version of a tablet that may be asked this query. Override it in a query that a later format
-     * introduced, because earlier nodes do not know it.
+     * Lowest format of a tablet that may be asked this query. Override it only in a query that nodes of the last release do not know.
      */
     default int formatMin() {
-        return Format.FIRST;
+        return Format.LOWEST_SERVED;
     }
 
     /**

@@ -147,8 +147,8 @@ public sealed interface QueueCommand extends Command {
 
         @Override
         public int formatMin() {
-            int format = ignoresLimits ? Format.QUOTAS : stopGroupAtFailure ? Format.STOPPED_GROUPS : Format.FIRST;
-            return messages.stream().anyMatch(Outgoing::hasFormerKey) ? Format.FORMER_KEYS : format;
+            
+            return messages.stream().anyMatch(Outgoing::hasFormerKey) ? Format.FORMER_KEYS : Format.LOWEST_SERVED;
         }
 
         @Override
@@ -288,10 +288,6 @@ public sealed interface QueueCommand extends Command {
             this(queue, changes, false, "");
         }
 
-        @Override
-        public int formatMin() {
-            return unseen ? Format.UNSEEN_MESSAGES : Format.FIRST;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -306,11 +302,6 @@ public sealed interface QueueCommand extends Command {
      */
     @Proto(custom = {"queue_purge", "queue_purge_early"})
     record Purge(ResourceId queue, boolean early) implements QueueCommand {
-        /** Rejects a purge within 60 seconds of the last one, as AWS does. */
-        @Override
-        public int formatMin() {
-            return early ? Format.SECOND : Format.FIRST;
-        }
 
         @Override
         public long rowBytesMax() {
@@ -483,10 +474,6 @@ public sealed interface QueueCommand extends Command {
      * its message group is parked if nothing precedes it.
      */
     record ReportUnreadable(ResourceId queue, List<Receipt> receipts, String reason) implements QueueCommand {
-        @Override
-        public int formatMin() {
-            return Format.UNREADABLE_MESSAGES;
-        }
 
         public ReportUnreadable {
             receipts = List.copyOf(receipts);

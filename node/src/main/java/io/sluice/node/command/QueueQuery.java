@@ -215,10 +215,6 @@ public sealed interface QueueQuery extends Query {
      * QueueReply.Counted}.
      */
     record CountMessages(long after, int countMax) implements QueueQuery {
-        @Override
-        public int formatMin() {
-            return Format.SEVENTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {

@@ -53,7 +53,7 @@ public sealed interface ScheduleCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Math.max(deduplicateNow ? Format.QUEUE_EXTENSIONS : Format.FIRST, Creator.formatMin(creator));
+            return Creator.formatMin(creator);
         }
 
         @Override
@@ -132,7 +132,7 @@ public sealed interface ScheduleCommand extends Command {
 
         @Override
         public int formatMin() {
-            return permitted.isPresent() ? Format.CREATORS : Format.FIRST;
+            return permitted.isPresent() ? Format.CREATORS : Format.LOWEST_SERVED;
         }
 
         @Override

@@ -20,10 +20,6 @@ public sealed interface StreamCommand extends Command {
 
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.THIRD;
-    }
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
@@ -283,10 +279,6 @@ public sealed interface StreamCommand extends Command {
 
     /** Replaces the shards that belong on another tablet. The stream first takes spare ones until it owns so many. */
     record Spread(ResourceId stream, int dedicatedTablets) implements StreamCommand {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public boolean takesSpareTablets() {
@@ -301,10 +293,6 @@ public sealed interface StreamCommand extends Command {
 
     /** Records an object before it is uploaded. It is garbage unless it is committed before it is due. */
     record PlanObject(ResourceId stream, TierGarbage plan) implements StreamCommand {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -319,10 +307,6 @@ public sealed interface StreamCommand extends Command {
             blocks = List.copyOf(blocks);
         }
 
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -336,10 +320,6 @@ public sealed interface StreamCommand extends Command {
      */
     record TrimTiered(ResourceId stream, int shard, long localMillis, long deleteDelayMillis, long before)
             implements StreamCommand {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -358,10 +338,6 @@ public sealed interface StreamCommand extends Command {
             return new ResourceId(0);
         }
 
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -372,10 +348,6 @@ public sealed interface StreamCommand extends Command {
     /** Records the keys of blocks, and moves them to a planned copy of their object if there is one. */
     record UpdateBlocks(ResourceId stream, int shard, List<TierBlock> blocks, Optional<TierGarbage> copy)
             implements StreamCommand {
-        @Override
-        public int formatMin() {
-            return Format.CHECKED_TIER;
-        }
 
         public UpdateBlocks {
             blocks = List.copyOf(blocks);
@@ -389,10 +361,6 @@ public sealed interface StreamCommand extends Command {
 
     /** Forgets the upload of the records from a number on, as far as they are still on the disks. */
     record UploadAgain(ResourceId stream, int shard, long from, long deleteDelayMillis) implements StreamCommand {
-        @Override
-        public int formatMin() {
-            return Format.CHECKED_TIER;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -416,10 +384,6 @@ public sealed interface StreamCommand extends Command {
     /** Deletes some direct puts that precede a checkpoint and are an hour old. Replies with the first one left. */
     record TrimDelivered(ResourceId stream, int shard, long before) implements StreamCommand {
 
-        @Override
-        public int formatMin() {
-            return Format.PIPE_RESOURCES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

@@ -13,10 +13,6 @@ import java.util.List;
 public sealed interface StreamQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.THIRD;
-    }
 
     /** Visitor with one method per query. */
     interface Rules<T, R> {
@@ -145,10 +141,6 @@ public sealed interface StreamQuery extends Query {
 
     /** Measures the records of a shard from a number on, without reading them. */
     record Lag(ResourceId stream, int shard, long from) implements StreamQuery {
-        @Override
-        public int formatMin() {
-            return Format.FOURTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -162,10 +154,6 @@ public sealed interface StreamQuery extends Query {
             positions = List.copyOf(positions);
         }
 
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -175,10 +163,6 @@ public sealed interface StreamQuery extends Query {
 
     /** A page of a tablet's shards from this one on: those with objects, or else those that have had records. */
     record TierShards(ResourceId stream, int shard, boolean uploaded) implements StreamQuery {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -188,10 +172,6 @@ public sealed interface StreamQuery extends Query {
 
     /** The first objects after a given one whose time has come. Never sent to another node. */
     record DueGarbage(TierGarbage after) implements StreamQuery {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -201,10 +181,6 @@ public sealed interface StreamQuery extends Query {
 
     /** The archived shards from an index on; for the catalog. */
     record Archived(ResourceId stream, int from, int countMax) implements StreamQuery {
-        @Override
-        public int formatMin() {
-            return Format.EIGHTH;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -214,10 +190,6 @@ public sealed interface StreamQuery extends Query {
 
     /** A page of a tablet's blocks from a record on; if {@code local}, those whose records this shard still has. */
     record Blocks(ResourceId stream, int shard, long from, boolean local) implements StreamQuery {
-        @Override
-        public int formatMin() {
-            return Format.CHECKED_TIER;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

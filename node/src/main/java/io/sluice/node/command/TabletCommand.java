@@ -65,10 +65,6 @@ public sealed interface TabletCommand extends Command {
             messages = List.copyOf(messages);
         }
 
-        @Override
-        public int formatMin() {
-            return messages.stream().mapToInt(OutboxMessage::formatMin).reduce(Format.FIRST, Math::max);
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -123,16 +119,16 @@ public sealed interface TabletCommand extends Command {
     }
 
     /**
-     * Raises the tablet to a later {@link io.sluice.node.model.Format}, which applies from the next entry on and is
-     * never lowered. Earlier releases do not know this command and stop at it. So it is proposed only after every
-     * member has reported that it supports the format.
+     * Raises the tablet to a later {@link Format}, which applies from the next entry on and is
+     * never lowered. Earlier releases do not know this command and stop at it. So a format above {@link Format#LOWEST_SERVED} is proposed only after every member has reported that it supports it.
      *
      * @param downtimes those of the cluster, which a new tablet learns here; a tablet keeps its own if they are newer
      */
     record RaiseFormat(int format, @Proto(inline = true) Downtimes downtimes) implements TabletCommand {
         public RaiseFormat(int format) {
-            this(format, Downtimes.NONE);
-        }
+            this(format, Downtimes.NONE); }
+
+ @Override public int formatMin() { return Format.FIRST; }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -150,10 +146,6 @@ public sealed interface TabletCommand extends Command {
             return batch.copiedBytes() + MESSAGE_ROW_BYTES * batch.copies();
         }
 
-        @Override
-        public int formatMin() {
-            return batch.targets().stream().anyMatch(DeliveryTarget::limited) ? Format.QUOTAS : Format.THIRD;
-        }
 
         @Override
         public boolean addsData() {

@@ -46,10 +46,6 @@ public sealed interface TabletQuery extends Query {
 
     /** Searches for encrypted rows, from a position on; the first is 0 and no bytes. */
     record KeyUses(int table, Bytes from) implements TabletQuery {
-        @Override
-        public int formatMin() {
-            return Format.KEY_USAGE;
-        }
 
         @Override
         public boolean scans() {
@@ -64,10 +60,6 @@ public sealed interface TabletQuery extends Query {
 
     /** Reads what all resources of the tablet store, or only one. Replies with {@link TabletReply.Sizes}. */
     record Sizes(SizePosition from, Optional<ResourceId> only) implements TabletQuery {
-        @Override
-        public int formatMin() {
-            return Format.QUOTAS;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

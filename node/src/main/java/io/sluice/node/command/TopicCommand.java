@@ -27,10 +27,6 @@ public sealed interface TopicCommand extends Command {
 
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.THIRD;
-    }
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
@@ -127,7 +123,7 @@ public sealed interface TopicCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Math.max(TopicCommand.super.formatMin(), Creator.formatMin(subscriber.creator()));
+            return Creator.formatMin(subscriber.creator());
         }
 
         @Override
@@ -178,7 +174,7 @@ public sealed interface TopicCommand extends Command {
 
         @Override
         public int formatMin() {
-            return ignoresLimits ? Format.UNLIMITED_PUBLISHES : TopicCommand.super.formatMin();
+            return ignoresLimits ? Format.UNLIMITED_PUBLISHES : Format.LOWEST_SERVED;
         }
 
         @Override
@@ -202,10 +198,6 @@ public sealed interface TopicCommand extends Command {
             this(topic, next, Optional.empty());
         }
 
-        @Override
-        public int formatMin() {
-            return progress.isPresent() ? Format.QUOTAS : TopicCommand.super.formatMin();
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -340,10 +332,6 @@ public sealed interface TopicCommand extends Command {
 
     /** Ends a replay at a message that cannot be read. Its subscription gets nothing until it has a new policy. */
     record FailReplay(ResourceId topic, long subscription, long replay, String reason) implements TopicCommand {
-        @Override
-        public int formatMin() {
-            return Format.UNREADABLE_MESSAGES;
-        }
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {

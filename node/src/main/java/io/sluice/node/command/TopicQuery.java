@@ -10,10 +10,6 @@ import java.util.List;
 public sealed interface TopicQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
 
-    @Override
-    default int formatMin() {
-        return Format.THIRD;
-    }
 
     /** Visitor with one method per query. */
     interface Rules<T, R> {

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Raises every tablet to the format of the catalog, which an operator raises by finalizing an upgrade. A new cluster
- * gets the format of the release that founded it. Runs on the leader of the catalog.
+ * gets the format of the release that founded it. Runs on the leader of the catalog. A leader of the last release may
+ * serve a format below {@link Format#LOWEST_SERVED}, so until the catalog has that, it runs on every node.
  */
 public final class FormatDuty {
     private static final Logger LOG = LoggerFactory.getLogger(FormatDuty.class);
@@ -53,11 +54,12 @@ public final class FormatDuty {
 
     /** Runs one round; blocks while it works. */
     public void round() {
-        if (!tablets.leads(TabletId.CATALOG)) {
+        int decided = tablets.format(TabletId.CATALOG);
+        boolean leads = tablets.leads(TabletId.CATALOG);
+        if (!leads && (decided >= Format.LOWEST_SERVED || catalog.cluster().isEmpty())) {
             return;
         }
-        int decided = tablets.format(TabletId.CATALOG);
-        int wanted = Math.max(decided, foundingFormat);
+        int wanted = leads ? Math.max(decided, foundingFormat) : Format.LOWEST_SERVED;
         List<TabletId> behind = below(wanted);
         if (behind.isEmpty()) {
             return;

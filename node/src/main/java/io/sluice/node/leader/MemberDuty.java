@@ -6,7 +6,6 @@ import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
@@ -90,9 +89,8 @@ public final class MemberDuty {
 
     /** Otherwise each loss would count against the catalog's majority, however long ago it was repaired. */
     private void suspendDeadMembers() {
-        if (host.leads(TabletId.CATALOG)
-                && host.format(TabletId.CATALOG) >= Format.SUSPENDED_MEMBERS
-                && members.membership().targetVoters().size() > MemberChanges.VOTERS_MIN) {
+        if (host.leads(TabletId.CATALOG) && members.membership().targetVoters().size() > MemberChanges.VOTERS_MIN) {
+
             for (PeerId dead : deadWithoutReplicas.get()) {
                 administration.change(now -> now.suspend(dead), System.nanoTime() + ROUND_NANOS);
             }

@@ -35,7 +35,7 @@ public interface KindRules {
     default void sweep(ResourceId resource, ApplyContext context) {}
 
     /** Adds to a reply what the rows hold and the log does not carry. */
-    default Reply fill(View view, Command command, Reply reply, int format) {
+    default Reply fill(View view, Command command, Reply reply) {
         return reply;
     }
 

@@ -50,7 +50,7 @@ public interface Machine {
 
     /** Format in force, see {@link Format}; callable from any thread. */
     default int format() {
-        return Format.FIRST;
+        return Format.NEWEST;
     }
 
     /** Reports the effects that describe the rows at a log time; a new leader starts from these. */

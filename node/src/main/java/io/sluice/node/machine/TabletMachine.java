@@ -94,7 +94,7 @@ public final class TabletMachine implements Machine {
     public Reply fill(View view, Command command, Reply reply) {
         Reply filled = reply;
         for (KindRules kind : kinds) {
-            filled = kind.fill(view, command, filled, format);
+            filled = kind.fill(view, command, filled);
         }
         return filled;
     }
@@ -156,7 +156,7 @@ public final class TabletMachine implements Machine {
      * this claims the request id of the undo: the retry gets the messages, and a later undo does nothing.
      */
     private boolean wasUndone(Reply first, RequestId requestId, ApplyContext context) {
-        if (!first.isUndoable() || context.moment().format() < Format.SECOND) {
+        if (!first.isUndoable() || context.moment().format() < Format.RETRIES_AFTER_UNDO) {
             return false;
         }
         Optional<Reply> undone = window.find(context.tx(), requestId.undo());

@@ -21,6 +21,6 @@ public record Creator(
 
     /** The format that a command with this field needs. */
     public static int formatMin(Optional<Creator> creator) {
-        return creator.isPresent() ? Format.CREATORS : Format.FIRST;
+        return creator.isPresent() ? Format.CREATORS : Format.LOWEST_SERVED;
     }
 }

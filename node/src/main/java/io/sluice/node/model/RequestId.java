@@ -19,11 +19,6 @@ public record RequestId(long client, long call, long fingerprint, boolean genera
         this(client, call, 0, false);
     }
 
-    /** The id alone, as earlier formats have it. */
-    public RequestId bare() {
-        return new RequestId(client, call);
-    }
-
     /** Whether the two requests certainly differ. Fingerprints from before and after a key rotation do not tell. */
     public boolean hasOtherContentThan(RequestId other) {
         return fingerprint != other.fingerprint

@@ -38,15 +38,6 @@ public enum ResourceKind {
         return number;
     }
 
-    /** Lowest format version that knows this kind. */
-    public int formatMin() {
-        return switch (this) {
-            case QUEUE -> Format.FIRST;
-            case TOPIC, STREAM, TOPIC_ACCOUNT, ITEMS -> Format.THIRD;
-            case DELIVERY_STREAM, STREAM_QUEUE, CHANNEL -> Format.PIPE_RESOURCES;
-        };
-    }
-
     /** Whether a resource may have rows on every tablet, the catalog included. */
     public boolean spansTablets() {
         return this == STREAM || this == DELIVERY_STREAM;

@@ -96,7 +96,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         this.store = new ReplicaStore(tablet, parts.stores());
         this.installer = new Installer(tablet, this.parts, fetching);
         this.retention = new LogRetention(config.limits(), space::isLow);
-        this.notifier = new TabletNotifier(tablet, parts.listener(), callbacks);
+        this.notifier = new TabletNotifier(tablet, parts.listener(), callbacks, this::startTerm);
         this.stateMachine = new TabletStateMachine(
                 tablet, machine, store, clock, installer, retention, loads, notifier, failures, this);
         this.meters = new TabletMeters(parts.meters(), config.node(), tablet);
@@ -183,6 +183,9 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     }
 
     CompletableFuture<Reply> propose(RequestId requestId, Command command, byte[] encodedItem) {
+        if (!notifier.leading()) {
+            return CompletableFuture.failedFuture(notLeader());
+        }
         if (command.formatMin() > format()) {
             return CompletableFuture.failedFuture(ProposeFailure.laterFormat(tablet, command.formatMin(), format()));
         }
@@ -194,7 +197,11 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
 
     @Override
     public @Nullable ProposeFailure refusal() {
-        return notifier.leading() ? null : ProposeFailure.notLeader("this node does not lead " + tablet, leader());
+        return notifier.proposes() ? null : notLeader();
+    }
+
+    private ProposeFailure notLeader() {
+        return ProposeFailure.notLeader("this node does not lead " + tablet, leader());
     }
 
     @Override
@@ -221,6 +228,10 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         channel.schedule(task, delayNanos);
     }
 
+    private void startTerm(long term) {
+        new TermStart(term, machine::format, notifier, proposer, this).run();
+    }
+
     @Override
     public void leadLost() {
         proposer.leadershipChanged();
@@ -229,8 +240,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     /** Answers a query after a majority has confirmed that this node still leads. */
     CompletableFuture<Reply> query(Query query) {
         if (!notifier.leading()) {
-            return CompletableFuture.failedFuture(
-                    ProposeFailure.notLeader("this node does not lead " + tablet, leader()));
+            return CompletableFuture.failedFuture(notLeader());
         }
         CompletableFuture<RaftClientReply> barrier;
         try {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 
 /**
  * Calls the listener for one tablet, in order and on the tablet's callback thread, whatever thread an event comes from.
@@ -18,19 +19,27 @@ final class TabletNotifier {
      */
     static final int EFFECTS_WAITING_MAX = 10_000;
 
+    private static final long NO_TERM = -1;
+
     private final TabletId tablet;
     private final TabletListener listener;
     private final Executor channel;
+    private final LongConsumer termStart;
     private final Map<Object, Effect> effects = new LinkedHashMap<>();
     private volatile boolean leading;
 
     /** Unlike {@link #leading}, set before the listener is told. */
     private volatile boolean elected;
 
+    /** The term that this node has won, while it may propose entries in it; set on the callback thread. */
+    private volatile long wonTerm = NO_TERM;
+
     /** Whether the listener was told that this node leads; accessed on the callback thread only. */
     private boolean announced;
 
-    TabletNotifier(TabletId tablet, TabletListener listener, Executor channel) {
+    /** @param termStart is given each term that this node wins, and leads to {@link #ready} */
+    TabletNotifier(TabletId tablet, TabletListener listener, Executor channel, LongConsumer termStart) {
+        this.termStart = termStart;
         this.tablet = tablet;
         this.listener = listener;
         this.channel = channel;
@@ -40,21 +49,39 @@ final class TabletNotifier {
         return leading;
     }
 
-    void ready(long term) {
+    /** Whether this node has won its term, even if it does not serve the tablet yet. */
+    boolean proposes() {
+        return wonTerm != NO_TERM;
+    }
+
+    boolean proposesIn(long term) {
+        return wonTerm == term;
+    }
+
+    /** This node has won a term, and has applied all earlier entries. */
+    void won(long term) {
         elected = true;
         channel.execute(() -> {
-            leading = true;
-            announced = true;
-            listener.leaderReady(tablet, term);
+            wonTerm = term;
+            termStart.accept(term);
         });
+    }
+
+    /** Begins to serve the tablet; called on the callback thread. */
+    void ready(long term) {
+        leading = true;
+        announced = true;
+        listener.leaderReady(tablet, term);
     }
 
     /** Clears the leadership immediately; the listener is told after the events that are already queued. */
     void lost(Runnable afterwards) {
         elected = false;
         leading = false;
+        wonTerm = NO_TERM;
         channel.execute(() -> {
             leading = false;
+            wonTerm = NO_TERM;
             if (announced) {
                 announced = false;
                 listener.leaderLost(tablet);

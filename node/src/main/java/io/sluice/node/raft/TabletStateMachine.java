@@ -381,7 +381,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     public void notifyLeaderReady() {
         RaftServer.Division division = division();
         if (division != null && division.getInfo().isLeader()) {
-            notifier.ready(division.getInfo().getCurrentTerm());
+            notifier.won(division.getInfo().getCurrentTerm());
         }
     }
 

@@ -8,7 +8,6 @@ import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.edge.creator.Permit;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
@@ -89,9 +88,7 @@ final class PipeWorker {
 
     /** Before it joins, or the same step could end this node again first. */
     private CompletableFuture<Void> reportEndedSteps() {
-        if (services.routing().format(TabletId.CATALOG) < Format.ENDED_STEPS) {
-            return CompletableFuture.allOf();
-        }
+
         return Futures.each(
                 shared.steps().takeEnded(pipe),
                 position ->

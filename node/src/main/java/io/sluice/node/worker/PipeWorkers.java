@@ -6,7 +6,6 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.GroupSession;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
@@ -112,11 +111,9 @@ public final class PipeWorkers {
         } else {
             var unused = before.worker().drain();
         }
-        if (services.routing().format(TabletId.CATALOG) >= Format.HANDLER_PIPES) {
-            health.report(pipe.lastError()).ifPresent(error -> {
-                var unused = services.execute(new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), error));
-            });
-        }
+        health.report(pipe.lastError()).ifPresent(error -> {
+            var unused = services.execute(new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), error));
+        });
     }
 
     /** An earlier format has allowed the pair. This node's catalog may be behind, so the leader is asked first. */

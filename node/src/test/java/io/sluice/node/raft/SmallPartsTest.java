@@ -82,11 +82,13 @@ class SmallPartsTest {
     void theLatestLevelOfAResourceIsToldOnceAndInOrder() {
         List<Runnable> channel = new ArrayList<>();
         List<String> heard = new ArrayList<>();
-        TabletNotifier notifier = new TabletNotifier(new TabletId(1), new Ear(heard), channel::add);
+        List<Long> started = new ArrayList<>();
+        TabletNotifier notifier = new TabletNotifier(new TabletId(1), new Ear(heard), channel::add, started::add);
         Effect.Level early = new Effect.Level(new ResourceId(1), 5, false, 0, 0);
         Effect.Level late = new Effect.Level(new ResourceId(1), 6, false, 0, 0);
 
-        notifier.ready(3);
+        notifier.won(3);
+        channel.add(() -> notifier.ready(started.getFirst()));
         notifier.applied(List.of(early, new Effect.Gone(new ResourceId(2))));
         notifier.applied(List.of(late));
         notifier.lost(() -> heard.add("after"));
@@ -103,7 +105,8 @@ class SmallPartsTest {
     @Test
     void followerIsWokenOnlyForEffectsThatConcernIt() {
         List<Runnable> channel = new ArrayList<>();
-        TabletNotifier notifier = new TabletNotifier(new TabletId(1), new Ear(new ArrayList<>()), channel::add);
+        TabletNotifier notifier =
+                new TabletNotifier(new TabletId(1), new Ear(new ArrayList<>()), channel::add, term -> {});
 
         notifier.applied(List.of(new Effect.Level(new ResourceId(1), 5, false, 0, 0)));
         assertThat(channel).isEmpty();
@@ -112,7 +115,7 @@ class SmallPartsTest {
         assertThat(channel).hasSize(1);
     }
 
-    private record Ear(List<String> heard) implements TabletListener {
+    record Ear(List<String> heard) implements TabletListener {
         @Override
         public void leaderReady(TabletId tablet, long term) {
             heard.add("ready " + term);

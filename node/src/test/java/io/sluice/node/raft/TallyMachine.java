@@ -10,7 +10,6 @@ import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.work.Work;
-import io.sluice.node.model.Format;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
@@ -82,11 +81,6 @@ final class TallyMachine implements Machine {
     @Override
     public Reply query(View view, Query query, long clockMillis) {
         return new QueueReply.SentOne(tally(view).commands());
-    }
-
-    @Override
-    public int format() {
-        return Format.NEWEST;
     }
 
     @Override

@@ -79,7 +79,7 @@ final class DeliverySimulationTest {
 
     /** Each shard has written the folder 1970, and not yet the folder 2030. */
     private void upgradeWithOpenPlans() {
-        cluster.router.format = Format.TENTH;
+        cluster.router.format = Format.EXACT_VALUES - 1;
         createPartitioned(BY_YEAR);
         cluster.refusedKeys = key -> key.startsWith("data/2030/");
         cluster.put(
@@ -98,7 +98,7 @@ final class DeliverySimulationTest {
 
     @Test
     void newQueriesWaitForTheUpgradeAndTheFirstBatchAfterItIsExact() {
-        cluster.router.format = Format.THIRTEENTH;
+        cluster.router.format = Format.EXACT_VALUES - 1;
         assertThatThrownBy(() -> createPartitioned("{k: .day[0:4]}")).hasMessageContaining("needs format 14");
         createPartitioned(BY_YEAR);
         cluster.pass(10_000);
@@ -120,7 +120,7 @@ final class DeliverySimulationTest {
                 .getDeserializerBuilder()
                 .getHiveJsonSerDeBuilder()
                 .addTimestampFormats("seconds");
-        cluster.router.format = Format.FIFTEENTH;
+        cluster.router.format = Format.LOWEST_SERVED;
 
         assertThatThrownBy(() -> create(request, bucket -> bucket.setDataFormatConversionConfiguration(conversion)))
                 .hasMessageContaining("needs format 16");

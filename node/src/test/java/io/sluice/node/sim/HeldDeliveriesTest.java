@@ -104,7 +104,7 @@ final class HeldDeliveriesTest {
 
     @Test
     void anEndpointWhoseBacklogIsFullInAnEarlierFormatCatchesUpAlone() {
-        format = Format.FIFTEENTH;
+        format = Format.LOWEST_SERVED;
         begin("t");
         subscribe(OWN, "sqs", createQueue(OWN, "other"));
         long subscription = subscribe(OWN, "sms", "+15555550100");

@@ -95,7 +95,7 @@ final class LinkCopiesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCopyFromBeforeTheFormatWasRaisedIsNotStoredAgain(boolean idIsTaken) {
-        cluster.router.format = Format.FIFTEENTH;
+        cluster.router.format = Format.LOWEST_SERVED;
         cluster.createQueue("from", 0);
         cluster.createQueue("to", 0);
         String id = send(message("from", "copied").setTimeToLiveSeconds(3_600));

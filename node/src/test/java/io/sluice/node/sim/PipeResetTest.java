@@ -82,8 +82,8 @@ final class PipeResetTest {
 
     @Test
     void beforeTheUpgradeAResetThatAQueueWouldIgnoreIsRefused() {
-        cluster = new PipeCluster(1, () -> Machines.create(PayloadFilter.Maker.UNSEALED, Format.FIFTEENTH));
-        cluster.router.format = Format.FIFTEENTH;
+        cluster = new PipeCluster(1, () -> Machines.create(PayloadFilter.Maker.UNSEALED, Format.LOWEST_SERVED));
+        cluster.router.format = Format.LOWEST_SERVED;
         pipeTo("q");
         put("early");
 

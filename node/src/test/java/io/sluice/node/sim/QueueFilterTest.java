@@ -47,7 +47,7 @@ final class QueueFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Format.FIFTEENTH, Format.NEWEST})
+    @ValueSource(ints = {Format.LOWEST_SERVED, Format.NEWEST})
     void aFilterIsRefusedBesideAnotherPipeInEitherOrder(int format) {
         start(format);
         cluster.createQueue("far", 0, Map.of("Extensions", "true"));
@@ -84,7 +84,7 @@ final class QueueFilterTest {
 
     @Test
     void aPairFromAnEarlierFormatIsPausedUntilNoFilterHasANeighbour() {
-        start(Format.FIFTEENTH);
+        start(Format.LOWEST_SERVED);
         create("a", ORDERS);
         cluster.pass(5_000);
         assertThat(addTwinUnchecked("b")).isEqualTo(Reply.Done.DONE);

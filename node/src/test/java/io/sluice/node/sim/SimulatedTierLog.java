@@ -51,8 +51,4 @@ final class SimulatedTierLog implements TabletTier.Log {
         return router.tasks.nowMillis();
     }
 
-    @Override
-    public int format() {
-        return Format.NEWEST;
-    }
 }

@@ -77,7 +77,7 @@ final class SlowDiskRule {
 
     /**
      * The median of the others, and of two the slower one: without this node, a commit would wait that long. So if most
-     * disks are slow, none counts as slow. Earlier releases report no time.
+     * disks are slow, none counts as slow. A node that has timed no sync yet reports 0.
      */
     private static OptionalLong usualMicros(Collection<StatusResponse> others) {
         long[] known = others.stream()

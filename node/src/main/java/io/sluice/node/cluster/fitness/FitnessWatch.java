@@ -163,7 +163,7 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
             if (silent.contains(probe.node())) {
                 probes.disconnect(probe.node()); // forwarded calls may be waiting for a new connection
             }
-            var unused = probes.probe(probe.node(), connectionsToTest(probe, statuses))
+            var unused = probes.probe(probe.node(), connectionsToTest(probe))
                     .thenAccept(outcome -> rule.probed(probe.node(), outcome));
         } else if (action instanceof FitnessRule.Transfer transfer) {
             host.transferToOneOf(transfer.tablet(), transfer.successors());
@@ -172,11 +172,8 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
         }
     }
 
-    private static Set<Traffic> connectionsToTest(FitnessRule.Probe probe, Map<NodeId, StatusResponse> statuses) {
-        StatusResponse status = statuses.get(probe.node());
-        if (status != null && !status.getHasLinks()) {
-            return Set.of(); // an earlier release takes only Raft's own requests there
-        }
+    private static Set<Traffic> connectionsToTest(FitnessRule.Probe probe) {
+
         return probe.withEntries() ? Set.of(Traffic.CONTROL, Traffic.ENTRIES) : Set.of(Traffic.CONTROL);
     }
 

@@ -13,7 +13,7 @@ import io.sluice.peer.v1.PeerServiceGrpc;
 /**
  * Refuses calls that are meant for another node. A stream stays on its connection when the host name has moved on, so
  * one that was opened at a former address would lead to the wrong node for good. A status is served all the same,
- * because it tells the caller who is here. Earlier releases name no addressee.
+ * because it tells the caller who is here.
  */
 public record TargetNodeCheck(NodeId node) implements ServerInterceptor {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("sluice-to", Metadata.ASCII_STRING_MARSHALLER);
@@ -28,8 +28,7 @@ public record TargetNodeCheck(NodeId node) implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String meant = headers.get(HEADER);
-        if (meant == null
-                || meant.equals(node.value())
+        if (node.value().equals(meant)
                 || call.getMethodDescriptor()
                         .getFullMethodName()
                         .equals(PeerServiceGrpc.getStatusMethod().getFullMethodName())) {

@@ -54,14 +54,14 @@ public final class PlacementDuty {
     /** Runs one round; blocks. */
     public void round() {
         local.cluster().ifPresent(this::check);
-        if (tablets.leads(TabletId.CATALOG) && tablets.format(TabletId.CATALOG) >= Format.UNAVAILABLE_TABLETS) {
+        if (tablets.leads(TabletId.CATALOG)) {
             recordOutages(local.placement());
         }
     }
 
     private void recordOutages(Placement placement) {
         // The first change of a new cluster's placement must be the one that sets its defaults.
-        if (placement.epoch() > 0 || foundingFormat < Format.EIGHTH) {
+        if (placement.epoch() > 0 || foundingFormat < Format.PLACEMENT) {
             List<TabletId> down = catalog.router().unavailable().stream()
                     .filter(tablet -> !tablet.equals(TabletId.CATALOG))
                     .toList();
@@ -81,9 +81,7 @@ public final class PlacementDuty {
             if (leads) {
                 propose(next(layout), placement);
             }
-        } else if (leads
-                && placement.epoch() == 0
-                && Math.min(foundingFormat, tablets.format(TabletId.CATALOG)) >= Format.EIGHTH) {
+        } else if (leads && placement.epoch() == 0 && foundingFormat >= Format.PLACEMENT) {
             // Only a new cluster: an upgraded one keeps its replicas until the operator decides.
             propose(
                     new CatalogCommand.SetPlacement(placement.withSettings(Placement.REPLICAS_DEFAULT, false), 0),

@@ -6,6 +6,7 @@ import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
@@ -49,6 +50,10 @@ public record ServingState(
                             ? "this node is copying the tablets"
                             : "this node is leaving the cluster");
         }
+        if (tablets.format(TabletId.CATALOG) < Format.LOWEST_SERVED
+                && olderNodes().isPresent()) {
+            return olderNodes();
+        }
         if (reachability.cutOff()) {
             return Optional.of("this node is cut off from the majority; it reaches " + reachability.reached());
         }
@@ -58,6 +63,9 @@ public record ServingState(
         Optional<CatalogReply.Cluster> cluster = catalog.cluster();
         if (cluster.isEmpty()) {
             return Optional.of("the catalog is not available yet");
+        }
+        if (tablets.format(TabletId.CATALOG) < Format.LOWEST_SERVED) {
+            return Optional.of("the stored data gets a later format once a majority of the nodes runs");
         }
         if (cluster.get().tablets().stream().noneMatch(KnownTablet::servesData)) {
             return Optional.of("the data tablets are being created");
@@ -75,6 +83,20 @@ public record ServingState(
             return Optional.of("no known leader for " + leaderless);
         }
         return stalled().obstacle();
+    }
+
+    /** Names the members whose release shares no Raft traffic with this one, and says what to do. */
+    public Optional<String> olderNodes() {
+        List<NodeId> older = reachability.statuses().entrySet().stream()
+                .filter(member -> member.getValue().getFormat() < Format.LOWEST_SERVED)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return older.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the release on " + older + " is too old for a rolling upgrade: stop all nodes, then start"
+                                + " all with the new release");
     }
 
     public StalledReplicas stalled() {

@@ -87,8 +87,7 @@ public final class DamagedReplicas {
                 .max(Comparator.<Holder, Boolean>comparing(one -> one.replica.getReady())
                         .thenComparingLong(one -> one.replica.getAppliedIndex()))
                 .orElseThrow(() -> new IOException("no other replica is reachable"));
-        // A node of an earlier release cannot tell it, and that should show before the copy.
-        var unused = configuration(holder.node, tablet);
+
         OptionalLong committed =
                 holder.replica.getReady() ? OptionalLong.of(commit(holder.node, tablet)) : OptionalLong.empty();
         host.replacement()

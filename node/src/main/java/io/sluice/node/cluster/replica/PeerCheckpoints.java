@@ -94,10 +94,8 @@ public final class PeerCheckpoints implements CheckpointSource {
             segments.complete(receiver.into(), own, held);
             verify(tablet, receiver, fetched);
             verified.addAll(fetched);
-            // A sender of an earlier release gives no versions, and would send everything again.
-            if (pass == PASSES_MAX
-                    || System.nanoTime() - beganNanos < LAST_PASS_NANOS_MAX
-                    || receiver.downloaded().isEmpty()) {
+
+            if (pass == PASSES_MAX || System.nanoTime() - beganNanos < LAST_PASS_NANOS_MAX) {
                 return position;
             }
         }

@@ -116,7 +116,7 @@ public final class ReplicaComparison {
         return switch (status.getCode()) {
             case UNKNOWN -> cause instanceof TimeoutException ? "not in time" : text(cause);
             case DEADLINE_EXCEEDED -> "not in time";
-            case UNIMPLEMENTED -> "its software is older and computes no digests";
+
             default -> status.getDescription() == null ? status.getCode().toString() : status.getDescription();
         };
     }

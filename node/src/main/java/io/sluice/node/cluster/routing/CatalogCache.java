@@ -107,13 +107,10 @@ public final class CatalogCache {
         if (known != null) {
             return known;
         }
-        // In this order, because a replica that is being reopened has neither rows nor its format.
-        if (cluster().isPresent() && tablets.format(TabletId.CATALOG) < Format.SIXTH) {
-            return CatalogReply.IdMasks.NONE;
-        }
+
         CatalogReply.IdMasks read = tablets.queryStale(
                         TabletId.CATALOG, new CatalogQuery.GetIdMasks(resource), CatalogReply.IdMasks.class)
-                .filter(masks -> tablets.format(TabletId.CATALOG) >= Format.SIXTH)
+                .filter(masks -> tablets.format(TabletId.CATALOG) >= Format.LOWEST_SERVED)
                 .orElseThrow(() -> ProposeFailure.unknown("this node has no catalog yet"));
         if (idMasks.size() >= NAMES_MAX) {
             idMasks.clear();

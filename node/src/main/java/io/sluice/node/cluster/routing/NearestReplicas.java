@@ -2,7 +2,6 @@ package io.sluice.node.cluster.routing;
 
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.Tablets;
 import java.util.Map;
@@ -28,9 +27,7 @@ public final class NearestReplicas {
 
     /** Whether only other nodes can answer for a tablet. */
     public boolean isRemote(TabletId tablet) {
-        return !tablet.equals(TabletId.CATALOG)
-                && !tablets.follows(tablet)
-                && tablets.format(TabletId.CATALOG) >= Format.EIGHTH;
+        return !tablet.equals(TabletId.CATALOG) && !tablets.follows(tablet);
     }
 
     /** Empty if the tablet does not answer. */

@@ -52,8 +52,8 @@ public interface Router {
      * @param neverSent false if the reply may have reached the caller after all, so that its receive must count
      */
     default void undo(TabletId tablet, RequestId requestId, Command command, Reply reply, boolean neverSent) {
-        boolean unseen = neverSent && format(tablet) >= Format.UNSEEN_MESSAGES;
-        command.undo(reply, unseen).ifPresent(undo -> {
+
+        command.undo(reply, neverSent).ifPresent(undo -> {
             var unused = execute(tablet, requestId.undo(), undo, System.nanoTime() + UNDO_NANOS, OptionalLong.empty());
         });
     }

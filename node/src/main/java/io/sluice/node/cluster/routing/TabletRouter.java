@@ -94,19 +94,19 @@ public final class TabletRouter implements Router {
 
     @Override
     public CompletableFuture<Reply> execute(
-            TabletId tablet, RequestId given, Command command, long deadlineNanos, OptionalLong waitMillis) {
-        return poll(tablet, given, command, deadlineNanos, waitMillis, new CompletableFuture<>());
+            TabletId tablet, RequestId requestId, Command command, long deadlineNanos, OptionalLong waitMillis) {
+        return poll(tablet, requestId, command, deadlineNanos, waitMillis, new CompletableFuture<>());
     }
 
     @Override
     public CompletableFuture<Reply> poll(
             TabletId tablet,
-            RequestId given,
+            RequestId requestId,
             Command command,
             long callDeadlineNanos,
             OptionalLong waitMillis,
             CompletableFuture<Void> endWait) {
-        RequestId requestId = format(tablet) >= Format.CHECKED_REQUEST_IDS ? given : given.bare();
+
         if (!isUnderstood(tablet, command.formatMin())) {
             return laterFormat(tablet, command.formatMin());
         }
@@ -145,7 +145,9 @@ public final class TabletRouter implements Router {
                         : links.to(leader).query(tablet, query, deadlineNanos));
     }
 
-    /** A node can keep its leaderships while it answers no call, because Raft has connections and threads of its own. */
+    /**
+     * A node can keep its leaderships while it answers no call, because Raft has connections and threads of its own.
+     */
     @Override
     public CompletableFuture<Reply> describeForReport(long deadlineNanos) {
         boolean leaderIsSilent = !reachability.cutOff()
@@ -229,9 +231,11 @@ public final class TabletRouter implements Router {
                 System.nanoTime());
     }
 
-    /** A new tablet gets the catalog's format within a moment, and calls wait for that. */
+    /** A tablet gets the lowest served format and that of the catalog within a moment, and calls wait for that. */
     private boolean isUnderstood(TabletId tablet, int formatMin) {
-        return formatMin <= format(tablet) || formatMin <= format(TabletId.CATALOG);
+        return formatMin <= Format.LOWEST_SERVED
+                || formatMin <= format(tablet)
+                || formatMin <= format(TabletId.CATALOG);
     }
 
     /** Fails without sending the call: a leader with an earlier release would end the stream and all calls on it. */

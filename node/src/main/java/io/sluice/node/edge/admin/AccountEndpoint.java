@@ -19,9 +19,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.RequestIdErrors;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.quota.AccountState;
@@ -59,7 +57,7 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
                 account.equals(AccountState.DEFAULT) || ACCOUNT.matcher(account).matches(),
                 "account",
                 "twelve digits, or default");
-        requireFormat();
+
         Command set = new CatalogCommand.SetQuota(account, quota(request.getQuota()));
         return ids.of(call, request.getRequestId(), ApiOperation.SET_QUOTA)
                 .compose(id -> call.await(
@@ -112,19 +110,9 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
     }
 
     private CompletableFuture<CatalogReply.Usage> usage(ApiCall call, CatalogQuery.GetUsage query) {
-        requireFormat();
+
         return call.await(router.query(TabletId.CATALOG, query, call.deadlineNanos()))
                 .thenApply(CatalogReply.Usage.class::cast);
-    }
-
-    /** Waiting would not help, so this is no error that clients retry. A node that has just started knows no format. */
-    private void requireFormat() {
-        int format = router.format(TabletId.CATALOG);
-        if (format > 1 && format < Format.QUOTAS) {
-            throw new ApiFailure(
-                    ErrorShape.INVALID_STATE,
-                    "Sizes and quotas need all nodes upgraded, and 'sluice cluster finalize'.");
-        }
     }
 
     private io.sluice.api.v1.ResourceUsage shown(ResourceUsage resource) {

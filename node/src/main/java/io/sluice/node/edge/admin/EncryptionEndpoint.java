@@ -119,7 +119,7 @@ public record EncryptionEndpoint(
                 needed.contains(request.getKeyId()) || held.contains(request.getKeyId()),
                 "the cluster uses only the keys " + needed);
         // An earlier release may have retired it without a search.
-        if (!needed.contains(request.getKeyId()) && !needed.isEmpty() && !request.getForce() && surveys.canSearch()) {
+        if (!needed.contains(request.getKeyId()) && !needed.isEmpty() && !request.getForce()) {
             requireUnused(call, before, request.getKeyId());
         }
         change(call, keys -> {
@@ -127,9 +127,7 @@ public record EncryptionEndpoint(
             if (keys.needed().contains(request.getKeyId()) && !request.getForce()) {
                 requireUnused(call, keys, request.getKeyId());
             }
-            return request.getForce() && surveys.canSearch()
-                    ? keys.retiringByForce(request.getKeyId())
-                    : keys.without(request.getKeyId());
+            return request.getForce() ? keys.retiringByForce(request.getKeyId()) : keys.without(request.getKeyId());
         });
         return RetireEncryptionKeyResponse.getDefaultInstance();
     }

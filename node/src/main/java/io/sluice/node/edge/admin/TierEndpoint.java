@@ -184,10 +184,7 @@ public record TierEndpoint(
     }
 
     private Cursor cursor(String token) {
-        if (!objects.tier().blocks().canList()) {
-            throw new ApiFailure(
-                    ErrorShape.INVALID_STATE, "Upgrade all nodes and run 'sluice cluster finalize' first.");
-        }
+
         return Cursor.parse(token).orElseThrow(() -> new ApiFailure(AdminBinder.invalid("next_token is invalid.")));
     }
 }

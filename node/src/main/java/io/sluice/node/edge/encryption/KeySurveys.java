@@ -4,8 +4,6 @@ import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.model.Format;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import java.util.concurrent.TimeUnit;
@@ -27,10 +25,7 @@ public final class KeySurveys {
 
     /** Searches for a few seconds, and returns the survey if it has ended. Otherwise throws, with its progress. */
     public synchronized KeySurvey complete(CatalogReply.Cluster cluster) {
-        if (!canSearch()) {
-            throw new ApiFailure(
-                    ErrorShape.INVALID_STATE, "What needs a key is known only after 'sluice cluster finalize'.");
-        }
+
         KeySurvey survey = running;
         if (survey == null
                 || !keys.equals(cluster.encryptionKeys())
@@ -48,10 +43,5 @@ public final class KeySurveys {
         }
         running = null;
         return survey;
-    }
-
-    /** False until an upgrade is finalized. */
-    public boolean canSearch() {
-        return router.format(TabletId.CATALOG) >= Format.KEY_USAGE;
     }
 }

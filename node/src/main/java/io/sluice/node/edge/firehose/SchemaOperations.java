@@ -104,12 +104,10 @@ record SchemaOperations(PipeResources resources, DestinationRules destinations) 
     }
 
     private CompletableFuture<Map<String, String>> read(ApiCall call) {
-        return resources.areSupported()
-                ? resources
-                        .routing()
-                        .query(call, TabletId.CATALOG, new ConsumerQuery.ListSchemas(call.account()))
-                        .thenApply(reply -> ((ConsumerReply.Schemas) reply).schemas())
-                : CompletableFuture.completedFuture(Map.of());
+        return resources
+                .routing()
+                .query(call, TabletId.CATALOG, new ConsumerQuery.ListSchemas(call.account()))
+                .thenApply(reply -> ((ConsumerReply.Schemas) reply).schemas());
     }
 
     private static FormatConversion conversion(DeliveryDestination destination) {

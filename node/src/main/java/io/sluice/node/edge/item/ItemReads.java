@@ -45,11 +45,7 @@ record ItemReads(ItemRouting routing) {
     }
 
     private CompletableFuture<ReadItemsResponse> read(ApiCall call, String name, PageRequest page) {
-        return routing.query(
-                        call,
-                        name,
-                        page.query(ItemRouting.stored(call, name), routing.hasSettings()),
-                        ItemReply.Page.class)
+        return routing.query(call, name, page.query(ItemRouting.stored(call, name)), ItemReply.Page.class)
                 .thenApply(page::response);
     }
 }

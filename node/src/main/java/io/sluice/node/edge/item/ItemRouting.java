@@ -15,13 +15,11 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.item.ItemTable;
-import io.sluice.node.model.item.TableSettings;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,11 +65,6 @@ final class ItemRouting {
         return call.account() + "/" + name;
     }
 
-    /** False until a cluster from before {@link Format#SEVENTH} is finalized. */
-    boolean hasSettings() {
-        return parts.router().format(TABLET) >= Format.SEVENTH;
-    }
-
     String arn(ApiCall call, String table) {
         return Arn.of(parts.region(), resource(call, table));
     }
@@ -108,19 +101,7 @@ final class ItemRouting {
     }
 
     CompletableFuture<ItemReply.Configured> describe(ApiCall call, String table) {
-        String stored = stored(call, table);
-        return query(
-                        call,
-                        table,
-                        hasSettings() ? new ItemQuery.DescribeSettings(stored) : new ItemQuery.Describe(stored),
-                        Reply.class)
-                .thenApply(ItemRouting::configured);
-    }
-
-    static ItemReply.Configured configured(Reply reply) {
-        return reply instanceof ItemReply.Described described
-                ? new ItemReply.Configured(described.table(), TableSettings.NONE)
-                : (ItemReply.Configured) reply;
+        return query(call, table, new ItemQuery.DescribeSettings(stored(call, table)), ItemReply.Configured.class);
     }
 
     private static ResourceName resource(ApiCall call, String table) {

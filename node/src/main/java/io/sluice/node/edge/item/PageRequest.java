@@ -71,7 +71,7 @@ final class PageRequest {
     }
 
     /** A scan reads a bounded number of rows, so it serves an index whose order is that of the rows. */
-    Query query(String stored, boolean canSelect) {
+    Query query(String stored) {
         Item after = StoredValues.item(request.getExclusiveStartKey());
         boolean descending = request.hasScanIndexForward() && !request.getScanIndexForward();
         String hashKey = table.table().key();
@@ -80,8 +80,7 @@ final class PageRequest {
                         .skip(1)
                         .allMatch(range ->
                                 range.equals(hashKey) && table.settings().keyType(range) == ValueType.S);
-        boolean onePartition =
-                canSelect && segments == 1 && keys.requiredValue(hashKey).isPresent();
+        boolean onePartition = segments == 1 && keys.requiredValue(hashKey).isPresent();
         Optional<List<ItemCondition>> scanned = keyText.condition().isEmpty()
                 ? Optional.of(index.key().stream()
                         .map(key -> ItemCondition.exists(key, true))

@@ -73,10 +73,7 @@ record SettingOperations(ItemRouting routing) {
             ApiCall call, UpdateContinuousBackupsRequest request) {
         TableEdit edit = new TableEdit()
                 .set(ShownSettings.RECOVERY, ShownSettings.encode(request.getPointInTimeRecoverySpecification()));
-        return (routing.hasSettings()
-                        ? change(call, request.getTableName(), "", edit)
-                        : read(call, request.getTableName()))
-                .thenApply(SettingOperations::backups);
+        return change(call, request.getTableName(), "", edit).thenApply(SettingOperations::backups);
     }
 
     CompletableFuture<UpdateContinuousBackupsResponse> describeBackups(ApiCall call, DescribeTableRequest request) {
@@ -113,11 +110,7 @@ record SettingOperations(ItemRouting routing) {
     private CompletableFuture<TableSettings> change(ApiCall call, String table, String requestId, TableEdit edit) {
         String name = routing.name(call, table);
         return routing.execute(
-                        call,
-                        name,
-                        ApiOperation.UPDATE_TABLE,
-                        requestId,
-                        edit.command(ItemRouting.stored(call, name), routing.hasSettings()))
-                .thenApply(reply -> ItemRouting.configured(reply).settings());
+                        call, name, ApiOperation.UPDATE_TABLE, requestId, edit.command(ItemRouting.stored(call, name)))
+                .thenApply(reply -> ((ItemReply.Configured) reply).settings());
     }
 }

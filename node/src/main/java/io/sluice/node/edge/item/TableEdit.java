@@ -17,7 +17,6 @@ import io.sluice.node.command.ItemReply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.resource.TagRules;
 import io.sluice.node.model.Limits;
-import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemIndex;
 import io.sluice.node.model.item.ItemTable;
 import io.sluice.node.model.item.TableSettings;
@@ -36,9 +35,6 @@ final class TableEdit {
     private final List<String> removedIndexes = new ArrayList<>();
     private Optional<ItemTable> created = Optional.empty();
     private Optional<Boolean> deletionProtected = Optional.empty();
-
-    /** Whether the table would behave otherwise if its settings were dropped. */
-    private boolean needsSettings;
 
     TableEdit create(CreateTableRequest request) {
         List<KeyDefinition> types = request.getAttributeDefinitionsList();
@@ -70,7 +66,7 @@ final class TableEdit {
                 removedIndexes.add(
                         TableIndexes.named(table.table(), update.getDelete().getIndexName())
                                 .name());
-                needsSettings = true;
+
             } else if (update.hasUpdate()) {
                 ItemIndex index =
                         TableIndexes.named(table.table(), update.getUpdate().getIndexName());
@@ -113,7 +109,7 @@ final class TableEdit {
     }
 
     TableEdit set(String name, String value) {
-        needsSettings = true;
+
         set.put(name, value);
         return this;
     }
@@ -123,22 +119,9 @@ final class TableEdit {
         return this;
     }
 
-    /** Until tables have settings, the earlier commands serve what they can. */
-    Command command(String table, boolean hasSettings) {
-        List<Command> earlier = new ArrayList<>();
-        created.ifPresent(definition -> earlier.add(new ItemCommand.CreateTable(table, definition)));
-        addedIndexes.forEach(index -> earlier.add(new ItemCommand.AddIndex(table, index)));
-        deletionProtected.ifPresent(value -> earlier.add(new ItemCommand.Protect(table, value)));
-        return hasSettings || needsSettings || earlier.size() != 1
-                ? new ItemCommand.DefineTable(
-                        table,
-                        created,
-                        new TableSettings(set),
-                        removed,
-                        addedIndexes,
-                        removedIndexes,
-                        deletionProtected)
-                : earlier.get(0);
+    Command command(String table) {
+        return new ItemCommand.DefineTable(
+                table, created, new TableSettings(set), removed, addedIndexes, removedIndexes, deletionProtected);
     }
 
     private void addIndex(TableIndex given, List<KeyDefinition> types, boolean local) {
@@ -153,7 +136,6 @@ final class TableEdit {
                 "A projection is KEYS_ONLY, ALL, or INCLUDE with NonKeyAttributes.");
         addedIndexes.add(new ItemIndex(name, key(given.getKeySchemaList(), types), !projection.equals("ALL")));
         set.put(TableSettings.INDEX + name, TableIndexes.setting(given, local));
-        needsSettings |= includes;
     }
 
     private List<String> key(List<KeyElement> given, List<KeyDefinition> types) {
@@ -174,7 +156,6 @@ final class TableEdit {
                             ItemErrors.invalid("AttributeDefinitions must give this key the type S, N or B: " + name))
                     .getAttributeType();
             set.put(TableSettings.KEY_TYPE + name, type);
-            needsSettings |= !type.equals(Item.STRING);
         }
         return key;
     }

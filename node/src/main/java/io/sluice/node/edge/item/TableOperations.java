@@ -38,8 +38,7 @@ record TableOperations(ItemRouting routing) {
 
     CompletableFuture<CreateTableResponse> create(ApiCall call, CreateTableRequest request) {
         String name = routing.name(call, request.getTableName());
-        Command command =
-                new TableEdit().create(request).command(ItemRouting.stored(call, name), routing.hasSettings());
+        Command command = new TableEdit().create(request).command(ItemRouting.stored(call, name));
         return routing.execute(call, name, ApiOperation.CREATE_TABLE, request.getRequestId(), command)
                 .thenApply(reply -> CreateTableResponse.newBuilder()
                         .setTableDescription(shown(call, name, reply))
@@ -57,9 +56,7 @@ record TableOperations(ItemRouting routing) {
     CompletableFuture<UpdateTableResponse> update(ApiCall call, UpdateTableRequest request) {
         String name = routing.name(call, request.getTableName());
         return routing.describe(call, name)
-                .thenApply(table -> new TableEdit()
-                        .update(request, table)
-                        .command(ItemRouting.stored(call, name), routing.hasSettings()))
+                .thenApply(table -> new TableEdit().update(request, table).command(ItemRouting.stored(call, name)))
                 .thenCompose(command ->
                         routing.execute(call, name, ApiOperation.UPDATE_TABLE, request.getRequestId(), command))
                 .thenApply(reply -> UpdateTableResponse.newBuilder()
@@ -97,8 +94,9 @@ record TableOperations(ItemRouting routing) {
     }
 
     private TableDescription.Builder shown(ApiCall call, String name, Reply reply) {
-        ItemTable table = ItemRouting.configured(reply).table();
-        TableSettings settings = ItemRouting.configured(reply).settings();
+        var configured = (ItemReply.Configured) reply;
+        ItemTable table = configured.table();
+        TableSettings settings = configured.settings();
         Optional<TableThroughput> capacity =
                 ShownSettings.find(settings, ShownSettings.CAPACITY, TableThroughput.parser());
         TableDescription.Builder shown = TableDescription.newBuilder()

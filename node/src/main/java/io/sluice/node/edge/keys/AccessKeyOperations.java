@@ -25,11 +25,9 @@ import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.edge.call.Validated;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
-import io.sluice.node.raft.api.ProposeFailure;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -66,9 +64,7 @@ public final class AccessKeyOperations {
      */
     public CompletableFuture<CreateAccessKeyResponse> create(ApiCall call, CreateAccessKeyRequest request) {
         String account = request.getAccount().isEmpty() ? call.account() : request.getAccount();
-        if (!request.getKeyId().isEmpty() && router.format(TabletId.CATALOG) < Format.SEVENTH) {
-            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.SEVENTH, router.format(TabletId.CATALOG));
-        }
+
         return checked(account, request)
                 .then(good -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_ACCESS_KEY))
                 .compose(id -> execute(call, id.only(), new CatalogCommand.PutKey(encrypted(made(account, request)))))
@@ -126,9 +122,7 @@ public final class AccessKeyOperations {
     }
 
     AccessKey encrypted(AccessKey key) {
-        return router.format(TabletId.CATALOG) < Format.KEY_USAGE
-                ? key
-                : seal.encrypted(key).map(key::withEncrypted).orElse(key);
+        return seal.encrypted(key).map(key::withEncrypted).orElse(key);
     }
 
     /** Brings all secrets that are not sealed under the active key of encryption at rest. This method blocks. */

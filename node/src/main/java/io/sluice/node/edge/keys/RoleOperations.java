@@ -22,11 +22,9 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
-import io.sluice.node.raft.api.ProposeFailure;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
@@ -46,9 +44,7 @@ public record RoleOperations(
         SecureRandom random) {
     public CompletableFuture<CreateRoleResponse> create(ApiCall call, CreateRoleRequest request) {
         String account = request.getAccount().isEmpty() ? call.account() : request.getAccount();
-        if (router.format(TabletId.CATALOG) < Format.ROLES) {
-            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.ROLES, router.format(TabletId.CATALOG));
-        }
+
         RoleName role = new RoleName(account, request.getName());
         return checked(account, request)
                 .then(good -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_ROLE))

@@ -17,7 +17,6 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.CatalogPages;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -54,10 +53,9 @@ record Replicas(Tablets tablets, Router router, NearestReplicas nearest) {
         return () -> expect(type, tablet, answer.join());
     }
 
-    /** Begins to read what a resource stores on some tablets; 0 until all nodes can tell. */
+    /** Begins to read what a resource stores on some tablets. */
     LongSupplier askBytes(List<TabletId> holders, ResourceId resource) {
         List<CompletableFuture<ResourceSize>> sizes = holders.stream()
-                .filter(tablet -> router.format(tablet) >= Format.QUOTAS)
                 .map(tablet -> TabletSizes.of(
                         resource,
                         query -> nearest.query(tablet, query)

@@ -17,7 +17,6 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
-import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -25,9 +24,7 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.DedicatedTag;
 import io.sluice.node.edge.resource.Deletions;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -89,7 +86,7 @@ final class QueueLifecycle {
     }
 
     private Validated<Plan> plan(ApiCall call, CreateQueueRequest request) {
-        ExtendedQueues.requireFormat(request.getAttributesMap(), routing);
+
         Validated<Plan> plan = name(call.account(), request)
                 .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))
                         .then(attributes -> QueueTags.check(request.getTagsMap(), name)
@@ -111,8 +108,8 @@ final class QueueLifecycle {
     }
 
     private CompletableFuture<CatalogReply.Placed> reserve(ApiCall call, Plan plan) {
-        boolean early = !pauses.afterDeletion() && routing.format(TabletId.CATALOG) >= Format.SECOND;
-        var reserve = new CatalogCommand.Reserve(plan.name(), early);
+
+        var reserve = new CatalogCommand.Reserve(plan.name(), !pauses.afterDeletion());
         int dedicated = DedicatedTag.tablets(plan.tags(), 1, ErrorShape.INVALID_PARAMETER_VALUE);
         return routing.reserve(call, reserve, dedicated, plan.id().step(FIRST))
                 .thenApply(reply -> QueueRouting.expect(CatalogReply.Placed.class, reply, plan.name()));
@@ -211,15 +208,11 @@ final class QueueLifecycle {
     CompletableFuture<PurgeQueueResponse> purge(ApiCall call, PurgeQueueRequest request) {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.PURGE_QUEUE, queue.name())
-                        .compose(id -> routing.execute(call, queue, id.only(), purge(queue)))
+                        .compose(id -> routing.execute(
+                                call, queue, id.only(), new QueueCommand.Purge(queue.id(), !pauses.afterPurge())))
                         .thenApply(reply -> {
                             QueueRouting.expect(Reply.class, reply, queue.name());
                             return PurgeQueueResponse.getDefaultInstance();
                         }));
-    }
-
-    private QueueCommand purge(LocatedResource queue) {
-        boolean early = !pauses.afterPurge() && routing.format(queue.tablet()) >= Format.SECOND;
-        return new QueueCommand.Purge(queue.id(), early);
     }
 }

@@ -14,7 +14,6 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -23,7 +22,6 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.quota.QueueLimits;
-import io.sluice.node.model.quota.ResourceSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +51,7 @@ final class QueueSettings {
             if (request.getAttributesCount() == 0) {
                 return ApiFailure.future(QueueErrors.missing("Attributes"));
             }
-            ExtendedQueues.requireFormat(request.getAttributesMap(), routing);
+
             SortedMap<String, String> attributes = QueueAttributes.forSet(
                             request.getAttributesMap(), locatedQueue.isFifo())
                     .orThrow();
@@ -159,11 +157,8 @@ final class QueueSettings {
         };
     }
 
-    /** Also right if the leader runs an earlier release, which tells no size. */
     private static String withoutSize(QueueReply.QueueDescribed queue) {
-        long messages = queue.size().equals(ResourceSize.EMPTY)
-                ? queue.visible() + queue.inFlight() + queue.delayed()
-                : queue.size().withoutSize();
+        long messages = queue.size().withoutSize();
         return messages == 0 ? "" : Long.toString(messages);
     }
 }

@@ -3,10 +3,7 @@ package io.sluice.node.edge.resource;
 import io.sluice.api.v1.BatchResultErrorEntry;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.api.ProposeFailure;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,21 +30,6 @@ public final class BatchRules {
     /** AWS's protocols keep AWS's limit, so that a program which works here also works there. */
     public static int entriesMax(ApiCall call) {
         return call.isGrpc() ? Limits.BATCH_ENTRIES_MAX : AWS_ENTRIES_MAX;
-    }
-
-    /** The number of entries that all nodes accept over gRPC: the larger one only once no older node can be left. */
-    public static int entriesAllNodesAccept(ResourceRouting routing) {
-        return routing.format(TabletId.CATALOG) >= Format.LARGE_BATCHES ? Limits.BATCH_ENTRIES_MAX : AWS_ENTRIES_MAX;
-    }
-
-    /**
-     * Refuses a batch of new messages that an older node would refuse. Otherwise a retry could reach that node, and its
-     * caller would split a batch that is stored already, and send it again.
-     */
-    public static void requireAllNodesAccept(int entries, ResourceRouting routing) {
-        if (entries > entriesAllNodesAccept(routing)) {
-            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.LARGE_BATCHES, routing.format(TabletId.CATALOG));
-        }
     }
 
     /**

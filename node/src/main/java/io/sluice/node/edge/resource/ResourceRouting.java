@@ -135,15 +135,18 @@ public class ResourceRouting {
         return router.format(tablet);
     }
 
+    /** Whether a tablet exists and is served, as far as this node knows. */
+    public boolean knows(TabletId tablet) {
+        return format(tablet) >= Format.LOWEST_SERVED;
+    }
+
     /** Sends a query to a tablet. The reply may be a rejection. */
     public CompletableFuture<Reply> query(ApiCall call, TabletId tablet, Query query) {
         return call.await(router.query(tablet, query, call.deadlineNanos()));
     }
 
-    /** What a resource stores on a tablet; empty figures until all nodes can tell. */
+    /** What a resource stores on a tablet. */
     public CompletableFuture<ResourceSize> size(ApiCall call, TabletId tablet, ResourceId resource) {
-        return format(tablet) < Format.QUOTAS
-                ? CompletableFuture.completedFuture(ResourceSize.EMPTY)
-                : TabletSizes.of(resource, query -> query(call, tablet, query));
+        return TabletSizes.of(resource, query -> query(call, tablet, query));
     }
 }

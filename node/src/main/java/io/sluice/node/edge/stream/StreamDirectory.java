@@ -27,7 +27,6 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -104,10 +103,9 @@ final class StreamDirectory {
                         .thenCompose(summary -> withReaders(call, stream, summary))
                         .thenApply(summary ->
                                 DescribeStreamSummaryResponse.newBuilder().setStreamDescriptionSummary(summary))
-                        .thenCompose(
-                                response -> request.getWithStoredBytes() && routing.catalogFormat() >= Format.QUOTAS
-                                        ? storedBytes(call, stream).thenApply(response::setStoredBytes)
-                                        : CompletableFuture.completedFuture(response)))
+                        .thenCompose(response -> request.getWithStoredBytes()
+                                ? storedBytes(call, stream).thenApply(response::setStoredBytes)
+                                : CompletableFuture.completedFuture(response)))
                 .thenApply(DescribeStreamSummaryResponse.Builder::build);
     }
 
@@ -122,9 +120,7 @@ final class StreamDirectory {
     /** Counts queues and channels by the consumer groups of their pipes. */
     private CompletableFuture<StreamDescriptionSummary.Builder> withReaders(
             ApiCall call, LocatedResource stream, StreamDescriptionSummary.Builder summary) {
-        if (routing.catalogFormat() < Format.PIPE_RESOURCES) {
-            return CompletableFuture.completedFuture(summary);
-        }
+
         return routing.query(call, TabletId.CATALOG, new ConsumerQuery.ListGroups(stream.id()))
                 .thenApply(reply -> ((ConsumerReply.Groups) reply).names())
                 .thenApply(groups -> summary.setQueueCount(count(groups, ResourceKind.STREAM_QUEUE))
@@ -172,14 +168,11 @@ final class StreamDirectory {
     }
 
     private CompletableFuture<Integer> channelCount(ApiCall call) {
-        return routing.catalogFormat() < Format.PIPE_RESOURCES
-                ? CompletableFuture.completedFuture(0)
-                : routing.query(
-                                call,
-                                TabletId.CATALOG,
-                                new ConsumerQuery.FindResources(ResourceKind.CHANNEL, call.account(), ""))
-                        .thenApply(reply ->
-                                ((ConsumerReply.Resources) reply).found().size());
+        return routing.query(
+                        call,
+                        TabletId.CATALOG,
+                        new ConsumerQuery.FindResources(ResourceKind.CHANNEL, call.account(), ""))
+                .thenApply(reply -> ((ConsumerReply.Resources) reply).found().size());
     }
 
     CompletableFuture<ListStreamsResponse> list(ApiCall call, ListStreamsRequest request) {

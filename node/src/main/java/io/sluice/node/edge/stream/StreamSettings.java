@@ -25,12 +25,9 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.stream.put.RecordBatcher;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
-import io.sluice.node.raft.api.ProposeFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -188,9 +185,7 @@ record StreamSettings(StreamRouting routing, boolean hasTier) {
                 seconds >= 0 && seconds <= TimeUnit.HOURS.toSeconds(Limits.RETENTION_HOURS_MAX),
                 "The local retention is at most 365 days, or 0 for no tiering.");
         StreamErrors.require(hasTier || seconds == 0, "A local retention needs tier.location on every node.");
-        if (routing.catalogFormat() < Format.EIGHTH) {
-            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.EIGHTH, routing.catalogFormat());
-        }
+
         return Long.toString(seconds);
     }
 

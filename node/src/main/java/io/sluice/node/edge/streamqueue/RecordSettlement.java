@@ -16,9 +16,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Bytes;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Receipt;
 import java.util.ArrayList;
@@ -99,10 +97,7 @@ final class RecordSettlement {
                 Lists.transform(found, message -> new Outgoing(message.payload(), 0, OptionalLong.empty()));
         return found.isEmpty()
                 ? CompletableFuture.allOf()
-                : target.executeOnRecords(
-                        id,
-                        records -> new QueueCommand.Send(
-                                records, messages, false, target.routing().format(TabletId.CATALOG) >= Format.QUOTAS));
+                : target.executeOnRecords(id, records -> new QueueCommand.Send(records, messages, false, true));
     }
 
     private CompletableFuture<SettleQueueRecordsResponse> delete(RequestId id) {

@@ -22,6 +22,7 @@ import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.topic.Publication;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,9 +92,9 @@ final class PublishOperations {
                 ErrorShape.BATCH_REQUEST_TOO_LONG,
                 "The length of all the messages put together is more than the limit.");
         requireSize(entries, tooLong);
-        BatchRules.requireAllNodesAccept(entries.size(), routing);
+
         PublishBatchResponse.Builder response =
-                PublishBatchResponse.newBuilder().setMaxEntries(BatchRules.entriesAllNodesAccept(routing));
+                PublishBatchResponse.newBuilder().setMaxEntries(Limits.BATCH_ENTRIES_MAX);
         Set<String> stopped = new HashSet<>();
         List<Publication> messages = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {

@@ -38,7 +38,6 @@ import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -88,10 +87,7 @@ record SubscriptionOperations(
         TopicErrors.require(
                 !UrlSecrets.hasMask(subscriber.endpoint()),
                 "Endpoint Reason: it has " + UrlSecrets.MASK + " in place of a secret, as listings show it");
-        TopicErrors.require(
-                !subscriber.protocol().equals(Subscriber.FIREHOSE)
-                        || routing.format(TabletId.CATALOG) >= Format.PIPE_RESOURCES,
-                "Protocol Reason: firehose needs all nodes upgraded, and `sluice cluster finalize`");
+
         var attributes =
                 new SubscriptionAttributes(routing.arns(), subscriber).forSubscribe(call, request.getAttributesMap());
         endpoints
@@ -102,7 +98,7 @@ record SubscriptionOperations(
                 .filter(origin -> subscriber.needsConfirmation()
                         && call.caller().identity().trusted())
                 .ifPresent(origin -> attributes.put(WrittenPolicies.LINK_ORIGIN, origin));
-        attributes.replaceAll(routing::storable);
+
         return requireDevice(call, subscriber)
                 .thenCompose(exists -> requireDirectPuts(call, topic.name(), subscriber))
                 .thenCompose(exists ->
@@ -193,7 +189,7 @@ record SubscriptionOperations(
             throw new ApiFailure(ErrorShape.INVALID_PARAMETER, "Invalid token");
         }
         SubscriptionSecrets.Token token = SubscriptionSecrets.Token.parse(given)
-                .filter(parsed -> routing.format(parsed.tablet()) >= Format.THIRD
+                .filter(parsed -> routing.knows(parsed.tablet())
                         && parsed.millis()
                                 > routing.downtimes().before(clockMillis.getAsLong(), Limits.CONFIRMATION_MILLIS))
                 .orElseThrow(() -> TopicErrors.invalid("Token"));
@@ -301,8 +297,7 @@ record SubscriptionOperations(
                             found.topic(),
                             request.getRequestId(),
                             ApiOperation.SET_SUBSCRIPTION_ATTRIBUTES,
-                            new TopicCommand.ConfigureSubscription(
-                                    found.topic().id(), before.id(), name, routing.storable(name, value))));
+                            new TopicCommand.ConfigureSubscription(found.topic().id(), before.id(), name, value)));
                 })
                 .thenApply(done -> SetSubscriptionAttributesResponse.getDefaultInstance());
     }

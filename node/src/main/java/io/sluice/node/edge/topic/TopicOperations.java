@@ -72,7 +72,7 @@ final class TopicOperations {
     CompletableFuture<CreateTopicResponse> create(ApiCall call, CreateTopicRequest request) {
         ResourceName name = new ResourceName(ResourceKind.TOPIC, call.account(), request.getName());
         SortedMap<String, String> attributes = attributes(call, request);
-        attributes.replaceAll(routing::storable);
+
         TopicSettings settings = new TopicSettings(name.account(), name.name(), attributes);
         SortedMap<String, String> tags = checked(request.getTagsList());
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.CREATE_TOPIC, name);
@@ -180,7 +180,7 @@ final class TopicOperations {
                             topic,
                             request.getRequestId(),
                             ApiOperation.SET_TOPIC_ATTRIBUTES,
-                            new TopicCommand.Configure(topic.id(), name, routing.storable(name, value)));
+                            new TopicCommand.Configure(topic.id(), name, value));
                 })
                 .thenApply(done -> SetTopicAttributesResponse.getDefaultInstance());
     }

@@ -7,7 +7,6 @@ import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KnownTablet;
@@ -37,7 +36,7 @@ public final class NodeClusterReader implements ClusterReader {
 
     @Override
     public boolean isInCharge() {
-        return tablets.leads(TabletId.CATALOG) && tablets.format(TabletId.CATALOG) >= Format.QUOTAS;
+        return tablets.leads(TabletId.CATALOG);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryTarget;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -248,9 +247,8 @@ record Destinations(
      */
     private CompletableFuture<Void> sendTo(
             TabletId tablet, DeliveryBatch batch, Map<ResourceId, Resolved> limited, Map<ResourceId, Refused> refused) {
-        boolean knowsLimits = router.format(tablet) >= Format.QUOTAS;
-        DeliveryBatch rest = batch.without(refused::containsKey)
-                .limitedFor(resource -> knowsLimits && limited.containsKey(resource));
+
+        DeliveryBatch rest = batch.without(refused::containsKey).limitedFor(limited::containsKey);
         if (rest.targets().isEmpty()) {
             return CompletableFuture.allOf();
         }

@@ -10,7 +10,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -305,8 +304,7 @@ public final class TopicDelivery {
 
     private void trim(Fanout compiled) {
         long first = lagging.firstNeeded(next);
-        Optional<DeliveryProgress> progress = lagging.progress(compiled.routes(), next)
-                .filter(any -> parts.router().format(parts.tablet()) >= Format.QUOTAS);
+        Optional<DeliveryProgress> progress = lagging.progress(compiled.routes(), next);
         if (first > 0 || progress.isPresent()) {
             advancing.add(execute(new TopicCommand.Advance(topic, first, progress)));
         }

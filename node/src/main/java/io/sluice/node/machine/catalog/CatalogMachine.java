@@ -153,7 +153,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         if (tablet.isEmpty()) {
             return new Reply.Rejected(RejectionCode.NOT_READY, "no data tablet is ready yet");
         }
-        if (context.moment().format() >= Format.SIXTH) {
+        if (context.moment().format() >= Format.ID_MASKS) {
             IdMaskRules.beforeNewResource(tx, cluster);
         }
         ResourceId resource = new ResourceId(cluster.nextResource());

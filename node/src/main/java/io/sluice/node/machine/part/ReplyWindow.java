@@ -103,7 +103,7 @@ public final class ReplyWindow {
             }
             long millis = ring.oldestMillis();
             ring.removeOldestEntry(id -> {
-                if (format >= Format.CHECKED_REQUEST_IDS) {
+                if (format >= Format.REMEMBERED_REQUEST_IDS) {
                     executed.add(id, millis, currentMillis);
                 }
             });

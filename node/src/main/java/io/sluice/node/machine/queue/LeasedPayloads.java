@@ -34,12 +34,11 @@ final class LeasedPayloads {
 
     /**
      * For the reply to a receive. Many receives share a log entry, so large payloads are omitted: the caller's node
-     * reads them once it has reserved memory. Nodes before the fifth format do that only for Consume streams.
+     * reads them once it has reserved memory. 
      */
-    static Received fill(View view, QueueCommand.Receive receive, Received leased, int format) {
-        long bytesMax = format >= Format.FIFTH
-                ? INLINE_BYTES + (long) INLINE_BYTES_PER_MESSAGE * receive.messagesMax()
-                : Long.MAX_VALUE;
+    static Received fill(View view, QueueCommand.Receive receive, Received leased) {
+        long bytesMax =  INLINE_BYTES + (long) INLINE_BYTES_PER_MESSAGE * receive.messagesMax()
+                ;
         return read(view, receive.queue(), leased, bytesMax);
     }
 

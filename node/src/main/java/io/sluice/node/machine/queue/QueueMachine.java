@@ -112,8 +112,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     /**
-     * Any receipt deletes its message, even after the lease has expired: the work was done. Before the seventh format
-     * only the newest did. A receipt that deletes nothing succeeds too.
+     * Any receipt deletes its message, even after the lease has expired: the work was done.  A receipt that deletes nothing succeeds too.
      */
     @Override
     public Reply delete(QueueCommand.Delete command, ApplyContext context) {
@@ -127,7 +126,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                         }
                         held.find(receipt.sequence())
                                 .filter(row -> row.leases() == receipt.lease()
-                                        || (context.moment().format() >= Format.SEVENTH
+                                        || (context.moment().format() >= Format.ANY_RECEIPT_DELETES
                                                 && receipt.lease() > 0
                                                 && receipt.lease() < row.leases()))
                                 .ifPresent(row -> {
@@ -295,9 +294,9 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     @Override
-    public Reply fill(View view, Command command, Reply reply, int format) {
+    public Reply fill(View view, Command command, Reply reply) {
         return command instanceof QueueCommand.Receive receive && reply instanceof QueueReply.Received received
-                ? LeasedPayloads.fill(view, receive, received, format)
+                ? LeasedPayloads.fill(view, receive, received)
                 : reply;
     }
 

@@ -101,7 +101,7 @@ final class DefinitionRules {
         return with(context.tx(), command.stream(), definition -> {
             SortedMap<String, String> settings = new TreeMap<>(definition.settings());
             settings.putAll(command.settings());
-            if (context.moment().format() >= Format.VALUES_AS_ON_AWS
+            if (context.moment().format() >= Format.STREAM_KEY_TIMES
                     && !definition.has(StreamSetting.KEY_ID)
                     && !settings.getOrDefault(StreamSetting.KEY_ID.name(), "").isEmpty()) {
                 settings.put(StreamSetting.KEY_SINCE.name(), Long.toString(context.nowMillis()));
@@ -176,7 +176,7 @@ final class DefinitionRules {
             SortedMap<String, String> settings = new TreeMap<>(definition.settings());
             if (plan.isTooLarge()
                     && definition.retentionHours() == Limits.RETENTION_HOURS_UNLIMITED
-                    && context.moment().format() >= Format.EIGHTH) {
+                    && context.moment().format() >= Format.ARCHIVED_SHARDS) {
                 plan.archiveClosedBefore(context.nowMillis() - FORGET_DELAY_MILLIS)
                         .ifPresent(millis -> settings.put(StreamSetting.ARCHIVED_UNTIL.name(), Long.toString(millis)));
             }

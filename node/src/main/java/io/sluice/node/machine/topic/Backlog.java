@@ -80,7 +80,7 @@ final class Backlog {
     }
 
     private void add(DeliveryItem item, Bytes suffix) {
-        if (context.moment().format() >= Format.SIXTH && topic.state().subscriptions() > 1) {
+        if (context.moment().format() >= Format.SHARED_PAYLOADS && topic.state().subscriptions() > 1) {
             long number = addWaiting(DeliveryKind.NOTIFICATION, item.payload().size() + suffix.size());
             payloads.storeShared(context, key(number), item, suffix);
         } else {
@@ -202,7 +202,7 @@ final class Backlog {
     private void keepFailed(OutboundDelivery delivery) {
         tx.put(TopicTables.FAILED, key(delivery.number()), delivery);
         count(0, 1, delivery);
-        if (context.moment().format() >= Format.SIXTH) {
+        if (context.moment().format() >= Format.EXPIRING_FAILURES) {
             // One cleanup for the failures of a day.
             scheduleCleanup(((context.runningMillis() + Limits.FAILED_KEPT_MILLIS) / DAY_MILLIS + 1) * DAY_MILLIS, 0);
         }

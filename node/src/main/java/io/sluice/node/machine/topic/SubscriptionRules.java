@@ -258,7 +258,7 @@ final class SubscriptionRules {
     /** As on AWS, a filter is kept and compared without blanks. */
     private String stored(String name, String value) {
         return name.equals(SubscriptionVersion.FILTER_POLICY)
-                        && context.moment().format() >= Format.VALUES_AS_ON_AWS
+                        && context.moment().format() >= Format.COMPACT_FILTERS
                 ? WrittenPolicies.compact(value)
                 : value;
     }

@@ -148,21 +148,7 @@ public record Pipe(
 
     /** The format that its settings need. */
     public int formatMin() {
-        if (creator.isPresent()) {
-            return Format.CREATORS;
-        }
-        if (link.isPresent()) {
-            return Format.LINKS;
-        }
-        if (needsQueueFilters(fromQueue, filterPolicy)) {
-            return Format.QUEUE_FILTERS;
-        }
-        return handler.isPresent() || paused ? Format.HANDLER_PIPES : Format.FOURTH;
-    }
-
-    /** Whether a filter needs {@link Format#QUEUE_FILTERS}: that of a queue, or a list of Lambda's patterns. */
-    public static boolean needsQueueFilters(boolean fromQueue, String filter) {
-        return (fromQueue && !filter.isEmpty()) || filter.strip().startsWith("[");
+        return Creator.formatMin(creator);
     }
 
     public Pipe withVersion(long version) {

@@ -26,7 +26,6 @@ final class PipedRecords {
     private final Iterator<ShardRecord> records;
     private final RecordMessages messages;
     private final Predicate<ShardRecord> filter;
-    private final boolean unpacks;
 
     /** Those of an aggregate, or a single record that becomes several messages. */
     private ListIterator<ShardRecord> userRecords = Collections.emptyListIterator();
@@ -34,11 +33,10 @@ final class PipedRecords {
     private boolean ofAggregate;
     private int nextSubNumber;
 
-    PipedRecords(List<ShardRecord> records, RecordMessages messages, Predicate<ShardRecord> filter, boolean unpacks) {
+    PipedRecords(List<ShardRecord> records, RecordMessages messages, Predicate<ShardRecord> filter) {
         this.records = records.iterator();
         this.messages = messages;
         this.filter = filter;
-        this.unpacks = unpacks;
     }
 
     boolean hasMore() {
@@ -64,7 +62,7 @@ final class PipedRecords {
 
     private List<DeliveryItem> nextRecord() {
         ShardRecord record = records.next();
-        List<ShardRecord> unpacked = unpacks ? KplAggregates.unpack(record) : List.of();
+        List<ShardRecord> unpacked = KplAggregates.unpack(record);
         ofAggregate = !unpacked.isEmpty();
         if (!ofAggregate && messages.partsOf(record) == 1) {
             return filter.test(record) ? messages.items(record) : List.of();

@@ -78,10 +78,10 @@ public final class QueueSink implements Sink<ShardRecord> {
         int format = services.queues().format(queue.tablet());
         RecordMessages messages = new RecordMessages(
                 pipe.sourceResource(), pipe.queueName(), services.parts().cipher(), format >= Format.RECORDS_IN_PARTS);
-        boolean unpacks = format >= Format.SIXTH;
+
         long position = RunningSteps.position(
                 cursor.shard(), SequenceNumber.of(records.get(0)).number());
-        return appendRest(queue, cursor, position, new PipedRecords(records, messages, filter::passes, unpacks));
+        return appendRest(queue, cursor, position, new PipedRecords(records, messages, filter::passes));
     }
 
     private CompletableFuture<Void> appendRest(

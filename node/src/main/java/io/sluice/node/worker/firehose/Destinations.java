@@ -5,6 +5,7 @@ import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.OwnedPipe;
@@ -27,12 +28,10 @@ public record Destinations(FirehoseDestinations deliveryStreams, Buckets buckets
         deliveryStreams
                 .compile(name, settings, Integer.MAX_VALUE, RecordRules.STRICT)
                 .requireBuckets(buckets, name.account());
-        RecordRules inForce = RecordRules.of(format);
-        if (inForce != RecordRules.STRICT && !compiles(name, settings, inForce)) {
-            RecordRules needed = compiles(name, settings, RecordRules.EXACT) ? RecordRules.EXACT : RecordRules.STRICT;
+        if (format < Format.STRICT_VALUES && !compiles(name, settings, RecordRules.EXACT)) {
             throw StreamErrors.invalid(
                     "The partition query or a timestamp format is not yet understood by every node: it needs format "
-                            + needed.format() + ". Finalize the upgrade.");
+                            + Format.STRICT_VALUES + ". Finalize the upgrade.");
         }
     }
 

@@ -11,7 +11,6 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,11 +32,6 @@ final class PipeLeases {
     private final LocatedResource queue;
     private final PipeContext context;
     private final UnsettledMessages held = new UnsettledMessages(LEASE_SECONDS);
-
-    /** Messages that are returned later, while the queue cannot hide them without using up an attempt. */
-    private final List<Postponed> postponed = new ArrayList<>();
-
-    private record Postponed(List<Receipt> receipts, long dueNanos) {}
 
     PipeLeases(PipeContext context, ConsumeServices shared) {
         this.context = context;
@@ -62,11 +56,7 @@ final class PipeLeases {
 
     void tick() {
         long nowNanos = context.nowNanos();
-        for (Postponed due :
-                postponed.stream().filter(one -> nowNanos - one.dueNanos() >= 0).toList()) {
-            var unused = giveBack(due.receipts());
-        }
-        postponed.removeIf(one -> nowNanos - one.dueNanos() >= 0);
+
         List<Receipt> old = held.due(nowNanos - EXTEND_AFTER_NANOS, UnsettledMessages.HELD_MAX);
         add(old);
         var unused = send(old, some -> hiding(some, TimeUnit.SECONDS.toMillis(LEASE_SECONDS), ""));
@@ -81,18 +71,10 @@ final class PipeLeases {
         return CompletableFuture.allOf(
                 send(delivered, some -> new QueueCommand.Delete(queue.id(), some)),
                 fail(having(Outcome.Result.FAILED, receipts, outcome), outcome),
-                postpone(later, outcome.holdMillis()),
+                hideUnseen(later, receipt -> outcome.holdMillis()),
                 giveBack(
                         having(Outcome.Result.RETURNED, receipts, outcome),
                         later.isEmpty() ? outcome.holdMillis() : 0));
-    }
-
-    private CompletableFuture<Void> postpone(List<Receipt> receipts, long millis) {
-        if (receipts.isEmpty() || shared.hidesUnseen(queue)) {
-            return hideUnseen(receipts, receipt -> millis);
-        }
-        postponed.add(new Postponed(receipts, context.nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis)));
-        return CompletableFuture.allOf();
     }
 
     private CompletableFuture<Void> hideUnseen(List<Receipt> receipts, ToLongFunction<Receipt> millis) {
@@ -111,8 +93,8 @@ final class PipeLeases {
      * message stays hidden until this call would have timed out. Otherwise each restart would add a call.
      */
     private CompletableFuture<Void> giveBack(List<Receipt> receipts, long busyMillis) {
-        long hiddenMillis = shared.hidesUnseen(queue) ? busyMillis : 0;
-        return hideUnseen(receipts, receipt -> receipt.lease() > 1 ? hiddenMillis : 0);
+
+        return hideUnseen(receipts, receipt -> receipt.lease() > 1 ? busyMillis : 0);
     }
 
     /** Makes messages visible at once, and uses up no attempt. */
@@ -121,7 +103,7 @@ final class PipeLeases {
     }
 
     CompletableFuture<Void> giveBackAll() {
-        postponed.clear();
+
         return shared.release(queue, held, true);
     }
 

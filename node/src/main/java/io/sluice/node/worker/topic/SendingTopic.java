@@ -10,10 +10,8 @@ import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.model.topic.WrittenPolicies;
@@ -44,18 +42,12 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
     }
 
     String certificateUrl() {
-        return parts.certificateUrl().orElseGet(() -> publicUrl(certificatePath()));
+        return parts.certificateUrl().orElseGet(() -> publicUrl(parts.signer().certificatePath()));
     }
 
     String certificateUrl(SubscriptionVersion subscription) {
-        return parts.certificateUrl().orElseGet(() -> url(subscription, certificatePath()));
-    }
-
-    /** Until all nodes are upgraded, a load balancer may lead to one that serves only the plain path. */
-    private String certificatePath() {
-        return parts.router().format(TabletId.CATALOG) >= Format.SEVENTH
-                ? parts.signer().certificatePath()
-                : "/SimpleNotificationService.pem";
+        return parts.certificateUrl()
+                .orElseGet(() -> url(subscription, parts.signer().certificatePath()));
     }
 
     String signatureVersion() {

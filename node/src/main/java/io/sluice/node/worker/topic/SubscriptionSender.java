@@ -20,7 +20,6 @@ import io.sluice.node.edge.topic.settings.RetryPolicy;
 import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.Bytes;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
@@ -231,7 +230,7 @@ final class SubscriptionSender implements Sender {
     /** This node's own reasons of failures stay in the clear. */
     private String stored(Answer answer, DeliveryKind kind) {
         boolean mayQuote = answer.status() != 0 || answer.verdict() == Answer.Verdict.CAPTURED;
-        return mayQuote && topic.parts().router().format(tablet) >= Format.KEY_USAGE
+        return mayQuote
                 ? StoredAnswers.encrypt(shown(answer, kind), topic.parts().cipher())
                 : shown(answer, kind);
     }
@@ -271,7 +270,7 @@ final class SubscriptionSender implements Sender {
                             placed.resource(),
                             List.of(new Outgoing(payload, 0, OptionalLong.empty(), "", "", false)),
                             false,
-                            router.format(placed.tablet()) >= Format.QUOTAS);
+                            true);
                     return topic.isAllowed(subscription, queue, placed)
                             .thenCompose(allowed -> allowed
                                     ? router.execute(

@@ -107,23 +107,12 @@ final class BatchesTest {
     }
 
     @Test
-    void tellsOfLargeBatchesOnlyWhenAllNodesAcceptThem() {
+    void tellsOfLargeBatches() {
         assertThat(send(List.of(entry("a", "x"))).getMaxEntries()).isEqualTo(100);
 
-        api.router.format = Format.EIGHTH;
-
-        assertThat(send(List.of(entry("a", "x"))).getMaxEntries()).isEqualTo(10);
+        
     }
 
-    @Test
-    void storesNoBatchThatAnOlderNodeWouldRefuse() {
-        api.router.format = Format.EIGHTH;
-        List<SendMessageBatchRequestEntry> eleven =
-                IntStream.range(0, 11).mapToObj(i -> entry("id_" + i, "x")).toList();
-
-        assertThatThrownBy(() -> send(eleven)).hasMessageContaining("not yet understood by every node");
-        assertThat(api.router.executed(QueueCommand.Send.class)).isEmpty();
-    }
 
     @Test
     void refusesBatchesThatCannotBe() {

@@ -75,7 +75,7 @@ final class ExtensionsTest {
 
         assertThat(api.router.executed(QueueCommand.Send.class))
                 .extracting(one -> one.command().formatMin())
-                .containsExactly(Format.FIRST, Format.FORMER_KEYS);
+                .containsExactly(Format.LOWEST_SERVED, Format.FORMER_KEYS);
     }
 
     @Test

@@ -9,19 +9,13 @@ import io.sluice.node.edge.access.Caller;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Queues are purged and named again without AWS's pauses where nobody wants them and every node understands it. */
+/** Queues are purged and named again without AWS's pauses where nobody wants them . */
 final class PausesTest {
     @ParameterizedTest
-    @CsvSource({
-        "true, true, 2, false, false",
-        "false, true, 2, true, false",
-        "true, false, 2, false, true",
-        "false, false, 1, false, false"
-    })
-    void areLeftOutAsConfigured(
-            boolean afterPurge, boolean afterDeletion, int format, boolean purgesEarly, boolean createsEarly) {
+    @CsvSource({"true, true, false, false", "false, true, true, false", "true, false, false, true"})
+    void areLeftOutAsConfigured(boolean afterPurge, boolean afterDeletion, boolean purgesEarly, boolean createsEarly) {
         FakeRouter router = new FakeRouter();
-        router.format = format;
+
         try (QueueApi api =
                 new QueueApi(Caller.development(QueueApi.ACCOUNT), router, new Pauses(afterPurge, afterDeletion))) {
             String url = api.create("jobs");

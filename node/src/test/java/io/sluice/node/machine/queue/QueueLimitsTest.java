@@ -164,7 +164,7 @@ final class QueueLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Format.FIFTEENTH, Format.WAITING_RUNS})
+    @ValueSource(ints = {Format.LOWEST_SERVED, Format.WAITING_RUNS})
     void schedulesCountAndARecurringRunWaitsForRoom(int format) {
         machine = Machines.create(PayloadFilter.Maker.UNSEALED, format);
         create(QUEUE, false, "MaximumMessages", "2");
@@ -221,7 +221,7 @@ final class QueueLimitsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void messagesOfAnEarlierFormatHaveNoSizeAndNeverMakeItNegative(boolean fifo) {
-        machine = Machines.create(PayloadFilter.Maker.UNSEALED, Format.TENTH);
+        machine = Machines.create(PayloadFilter.Maker.UNSEALED, Format.QUOTAS - 1);
         create(QUEUE, fifo);
         send(QUEUE, 2, 1_000);
         apply(new ScheduleCommand.Schedule(QUEUE, "old", message(1_000), nowMillis + 1_000, Optional.empty()));

@@ -64,7 +64,7 @@ final class DeadEndpointsTest {
 
     @Test
     void anEarlierFormatStoresACopyForEach() {
-        machine = Machines.create(PayloadFilter.Maker.UNSEALED, Format.FOURTH);
+        machine = Machines.create(PayloadFilter.Maker.UNSEALED, Format.EXPIRING_FAILURES - 1);
         enqueue();
         assertThat(storedBytes()).isEqualTo(ENDPOINTS * (PAYLOAD.size() + 1));
     }

@@ -117,8 +117,7 @@ final class PipedRecordsTest {
                 page,
                 new RecordMessages(
                         new ResourceName(ResourceKind.STREAM, "0", "s"), "q.fifo", new PayloadCipher(), splits),
-                record -> !record.getData().toStringUtf8().endsWith("7"),
-                true);
+                record -> !record.getData().toStringUtf8().endsWith("7"));
     }
 
     private static ShardRecord record(long number, ByteString data) {

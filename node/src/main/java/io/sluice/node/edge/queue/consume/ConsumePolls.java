@@ -148,7 +148,7 @@ final class ConsumePolls {
 
     /** They stay if returning them would count as an attempt. */
     private void returnOmitted() {
-        if (!omitted.isEmpty() && shared.returnsUnseen(queue)) {
+        if (!omitted.isEmpty()) {
             List<Receipt> unpushed = new QueueReply.Received(omitted).receipts();
             omitted = List.of();
             held.settle(unpushed);
@@ -293,8 +293,8 @@ final class ConsumePolls {
 
     /** Polls grow only while they find much, so that a burst at a quiet queue is shared among its consumers. */
     private int nextPollSize(int messages, long bytes) {
-        int most = shared.limitsReplies(queue) ? POLL_MESSAGES_MAX : Limits.BATCH_ENTRIES_MAX;
-        int byCount = Math.min(most, Math.max(Limits.BATCH_ENTRIES_MAX, 2 * messages));
+
+        int byCount = Math.min(POLL_MESSAGES_MAX, Math.max(Limits.BATCH_ENTRIES_MAX, 2 * messages));
         return (int) Math.max(1, Math.min(byCount, PUSH_BYTES_MAX / Math.max(1, bytes / messages)));
     }
 

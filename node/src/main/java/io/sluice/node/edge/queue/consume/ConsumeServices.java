@@ -18,7 +18,6 @@ import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.QueueAttribute;
@@ -129,22 +128,9 @@ public final class ConsumeServices {
         return sender.send(queue, ids.fresh(ApiOperation.CONSUME).only(), command, waitMillis);
     }
 
-    /** Whether every node limits the bytes of a reply, so that a poll may ask for many messages of unknown size. */
-    boolean limitsReplies(LocatedResource queue) {
-        return router.format(queue.tablet()) >= Format.FOURTH;
-    }
-
-    boolean returnsUnseen(LocatedResource queue) {
-        return router.format(queue.tablet()) >= Format.UNSEEN_MESSAGES;
-    }
-
-    public boolean hidesUnseen(LocatedResource queue) {
-        return router.format(queue.tablet()) >= Format.HANDLER_TIMEOUTS;
-    }
-
-    /** The command that returns messages which no handler saw; before their format it counts their receives. */
+    /** The command that returns messages which no handler saw. */
     public QueueCommand unseen(LocatedResource queue, List<VisibilityChange> changes) {
-        return new QueueCommand.ChangeVisibility(queue.id(), changes, true, UNSEEN, returnsUnseen(queue));
+        return new QueueCommand.ChangeVisibility(queue.id(), changes, true, UNSEEN, true);
     }
 
     /** Reads the payloads of messages that the reply to a poll has omitted. */

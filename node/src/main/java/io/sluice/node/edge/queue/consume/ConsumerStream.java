@@ -362,7 +362,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
             send(ConsumeResponse.newBuilder()
                     .setStarted(ConsumeStarted.newBuilder()
                             .setNodeId(shared.nodeId())
-                            .setReturnsUnseen(shared.returnsUnseen(made.queue()))
+                            .setReturnsUnseen(true)
                             .setSession(made.keeper() != null))
                     .build());
             if (made.keeper() != null) {

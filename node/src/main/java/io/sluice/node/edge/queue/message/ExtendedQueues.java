@@ -11,9 +11,6 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.model.quota.QueueLimits;
-import io.sluice.node.raft.api.ProposeFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,17 +37,6 @@ public final class ExtendedQueues {
     public ExtendedQueues(QueueRouting routing, LongSupplier clockMillis) {
         this.routing = routing;
         this.clockMillis = clockMillis;
-    }
-
-    /** Refuses attributes of our own while some node would not understand them. */
-    public static void requireFormat(Map<String, String> attributes, QueueRouting routing) {
-        int needed = QueueLimits.areIn(attributes)
-                ? Format.QUOTAS
-                : attributes.containsKey(QueueAttribute.EXTENSIONS.awsName()) ? Format.QUEUE_EXTENSIONS : Format.FIRST;
-        int format = routing.format(TabletId.CATALOG);
-        if (needed > Format.FIRST && format < needed) {
-            throw ProposeFailure.laterFormat(TabletId.CATALOG, needed, format);
-        }
     }
 
     /** @param needed false if the send uses no extension, which saves the query */

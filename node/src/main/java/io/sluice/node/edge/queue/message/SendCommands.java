@@ -9,7 +9,6 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.Outgoing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,11 +40,7 @@ record SendCommands(QueueRouting routing, ApiCall call, LocatedResource queue, C
         if (messages.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        var command = new QueueCommand.Send(
-                queue.id(),
-                messages,
-                stopsGroups && routing.format(queue.tablet()) >= Format.STOPPED_GROUPS,
-                call.ignoresLimits() && routing.format(queue.tablet()) >= Format.QUOTAS);
+        var command = new QueueCommand.Send(queue.id(), messages, stopsGroups, call.ignoresLimits());
         return routing.execute(call, queue, id.only(), command)
                 .thenApply(reply -> QueueRouting.expect(QueueReply.Sent.class, reply, queue.name())
                         .messages());

@@ -20,6 +20,7 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Limits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class SendOperations {
             if (error != null) {
                 return ApiFailure.future(error);
             }
-            BatchRules.requireAllNodesAccept(entries.size(), routing);
+
             boolean extendable = entries.stream()
                     .anyMatch(entry -> ExtensionAttributes.mayApply(
                             entry.getMessageAttributesMap(), entry.getDelaySeconds(), queue.isFifo()));
@@ -133,7 +134,7 @@ public final class SendOperations {
         List<SendMessageBatchRequestEntry> entries = request.getEntriesList();
         boolean stopsGroups = queue.isFifo() && request.getStopGroupAtFailure();
         SendMessageBatchResponse.Builder response =
-                SendMessageBatchResponse.newBuilder().setMaxEntries(BatchRules.entriesAllNodesAccept(routing));
+                SendMessageBatchResponse.newBuilder().setMaxEntries(Limits.BATCH_ENTRIES_MAX);
         List<String> names = new ArrayList<>(entries.size());
         List<ValidatedMessage> good = new ArrayList<>(entries.size());
         Set<String> stopped = new HashSet<>();

@@ -12,7 +12,6 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.DeliveryItem;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
@@ -65,11 +64,7 @@ public record DeadLetterSender(GroupServices services, LocatedResource stream, L
                         services.step(),
                         queue,
                         id.only(),
-                        new QueueCommand.Send(
-                                queue.id(),
-                                List.of(message),
-                                false,
-                                services.queues().format(queue.tablet()) >= Format.QUOTAS))
+                        new QueueCommand.Send(queue.id(), List.of(message), false, true))
                 .thenAccept(reply -> {
                     if (!(reply instanceof QueueReply.Sent sent)
                             || sent.messages().get(0) instanceof Reply.Rejected) {

@@ -12,12 +12,8 @@ import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.shard.PipeResources;
-import io.sluice.node.edge.stream.shard.StreamErrors;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.model.stream.Pipe;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -116,10 +112,5 @@ public final class GroupEndpoint implements ServiceEndpoint {
     /** Validates a pipe without creating it. */
     public void check(ResourceName source, StreamPipe pipe) {
         pipes.check(source, pipe);
-        int format = services.routing().format(TabletId.CATALOG);
-        boolean filters = Pipe.needsQueueFilters(source.kind() == ResourceKind.QUEUE, pipe.getFilterPolicy());
-        StreamErrors.require(
-                (!pipe.hasLink() || format >= Format.LINKS) && (!filters || format >= Format.QUEUE_FILTERS),
-                "This link or filter is not yet understood by every node; run sluice cluster finalize first.");
     }
 }

@@ -31,7 +31,6 @@ import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.DeliveryBatch;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -131,9 +130,8 @@ public record GroupServices(
 
     /** Fails if the queue is gone or full. */
     public CompletableFuture<Void> deliver(LocatedResource queue, DeliveryBatch batch) {
-        boolean knowsLimits = queues.format(queue.tablet()) >= Format.QUOTAS;
-        return queues.execute(
-                        step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch.limitedFor(any -> knowsLimits)))
+
+        return queues.execute(step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch.limitedFor(any -> true)))
                 .thenApply(TabletReply.Accepted.class::cast)
                 .thenAccept(reply -> {
                     if (!reply.refused().isEmpty()) {

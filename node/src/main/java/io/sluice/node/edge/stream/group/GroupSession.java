@@ -12,7 +12,6 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.LeaseState;
@@ -174,9 +173,7 @@ public final class GroupSession {
     }
 
     private CompletableFuture<Reply> execute(ConsumerCommand.Checkpoint command) {
-        return command.after() != LeaseState.OWNED && services.routing().format(TabletId.CATALOG) >= Format.SIXTH
-                ? releases.release(command)
-                : services.execute(command);
+        return command.after() != LeaseState.OWNED ? releases.release(command) : services.execute(command);
     }
 
     private void answer(ShardCheckpoint request, boolean fenced) {

@@ -17,7 +17,6 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamMeters;
 import io.sluice.node.edge.stream.shard.StreamRouting;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.queue.RateLimit;
 import io.sluice.node.model.stream.StreamSetting;
@@ -105,8 +104,8 @@ public record PutOperations(StreamRouting routing, LocalShards local, StreamMete
         return (packed ? response.addAllRuns(results.runs()) : response.addAllRecords(results.entries())).build();
     }
 
-    /** A retry may reach any node. Under a rate limit, one large batch would block its shard for seconds. */
-    private boolean prefersPacked(ShardMap map) {
-        return routing.catalogFormat() >= Format.FOURTH && !map.definition().has(StreamSetting.RATE_LIMITS);
+    /** Under a rate limit, one large batch would block its shard for seconds. */
+    private static boolean prefersPacked(ShardMap map) {
+        return !map.definition().has(StreamSetting.RATE_LIMITS);
     }
 }

@@ -13,7 +13,6 @@ import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -174,7 +173,7 @@ final class PageFiller {
 
     /** Asks about all further shards of a tablet at once, unless there is only one. */
     private CompletableFuture<Void> confirmEnds(TabletId tablet, List<RecordPage> further) {
-        if (ends.putIfAbsent(tablet, ShardEnds.UNKNOWN) != null || routing.format(tablet) < Format.EIGHTH) {
+        if (ends.putIfAbsent(tablet, ShardEnds.UNKNOWN) != null) {
             return done();
         }
         List<ShardPosition> positions = further.stream()

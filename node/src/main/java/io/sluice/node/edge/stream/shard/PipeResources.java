@@ -26,7 +26,6 @@ import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Creator;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -288,16 +287,9 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
                         new ConsumerCommand.Delete(pipe.source(), pipe.group()));
     }
 
-    /** Whether all nodes know these resources. Until then there are none. */
-    public boolean areSupported() {
-        return routing.catalogFormat() >= Format.PIPE_RESOURCES;
-    }
-
     private CompletableFuture<List<OwnedPipe>> read(ApiCall call, ResourceName id) {
-        return areSupported()
-                ? routing.query(call, TabletId.CATALOG, query(id))
-                        .thenApply(reply -> ((ConsumerReply.Resources) reply).found())
-                : CompletableFuture.completedFuture(List.of());
+        return routing.query(call, TabletId.CATALOG, query(id))
+                .thenApply(reply -> ((ConsumerReply.Resources) reply).found());
     }
 
     private static Query query(ResourceName id) {

@@ -18,12 +18,9 @@ import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.SubscriptionVersion;
-import io.sluice.node.model.topic.WrittenPolicies;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -163,13 +160,5 @@ public final class TopicRouting extends ResourceRouting {
     public CompletableFuture<Account> account(ApiCall call, String resource) {
         return permit(call, new ResourceName(ResourceKind.TOPIC, call.account(), resource))
                 .thenApply(allowed -> account(call));
-    }
-
-    /** The value of an attribute in a form that all nodes understand. */
-    public String storable(String name, String value) {
-        boolean later = name.equals(WrittenPolicies.REDRIVE) || WrittenPolicies.isHidden(name);
-        return format(TabletId.CATALOG) >= (later ? Format.VALUES_AS_ON_AWS : Format.SEVENTH)
-                ? value
-                : WrittenPolicies.withoutText(name, value);
     }
 }

@@ -10,7 +10,6 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -74,11 +73,6 @@ public record ClusterBlocks(Router router) {
         }
     }
 
-    /** False until an upgrade is finalized. */
-    public boolean canList() {
-        return router.format(TabletId.CATALOG) >= Format.CHECKED_TIER;
-    }
-
     public Iterable<StoredObject> from(Cursor start) {
         return from(start, List.of());
     }
@@ -94,15 +88,6 @@ public record ClusterBlocks(Router router) {
                 .toList());
     }
 
-    /** Whether the cluster has an object. Works before an upgrade is finalized. */
-    boolean anyExists() {
-        Query uploaded = new StreamQuery.TierShards(new ResourceId(0), 0, true);
-        return IntStream.range(1, tabletCount())
-                .filter(tablet -> router.format(new TabletId(tablet)) >= Format.EIGHTH)
-                .mapToObj(tablet -> (StreamReply.TierShards) query(new TabletId(tablet), uploaded))
-                .anyMatch(page -> !page.shards().isEmpty());
-    }
-
     private int tabletCount() {
         return ((CatalogReply.Cluster) query(TabletId.CATALOG, new CatalogQuery.DescribeCluster()))
                 .tablets()
@@ -111,9 +96,7 @@ public record ClusterBlocks(Router router) {
 
     /** The cluster that this one was restored from; empty if none is known. */
     String origin() {
-        return canList()
-                ? ((CatalogReply.Origin) query(TabletId.CATALOG, new CatalogQuery.GetOrigin())).clusterId()
-                : "";
+        return ((CatalogReply.Origin) query(TabletId.CATALOG, new CatalogQuery.GetOrigin())).clusterId();
     }
 
     boolean isInUse(StoredObject object) {

@@ -69,7 +69,7 @@ public final class Ownership {
         if (clockMillis.getAsLong() >= renewalMillis) {
             writeLeases(identity);
         }
-        if (blocks.canList() && !(searched && borrowed.values().stream().allMatch(blocks::isInUse))) {
+        if (!(searched && borrowed.values().stream().allMatch(blocks::isInUse))) {
             Map<String, StoredObject> found = new TreeMap<>();
             blocks.from(ClusterBlocks.Cursor.FIRST)
                     .forEach(object -> found.put(TierLayout.folderOf(object.key()), object));
@@ -85,7 +85,7 @@ public final class Ownership {
     private void writeLeases(StoreIdentity identity) throws IOException {
         identity.requireOwn();
         long leaseMillis = Math.max(LEASE_MILLIS_MIN, policy.deleteDelayMillis());
-        Set<String> folders = new TreeSet<>(blocks.canList() ? borrowed.keySet() : policy.adoptedClusters());
+        Set<String> folders = new TreeSet<>(borrowed.keySet());
         folders.add(policy.clusterId());
         List<String> told = new ArrayList<>();
         for (String folder : folders) {

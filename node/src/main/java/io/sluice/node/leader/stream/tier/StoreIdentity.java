@@ -104,7 +104,7 @@ public final class StoreIdentity {
         if (!text.equals(ACCEPTED + report.token)) {
             if (knownLocation.isEmpty()) {
                 requireTraces();
-            } else if (!knownLocation.equals(place.location) && blocks.canList()) {
+            } else if (!knownLocation.equals(place.location)) {
                 requireAllObjects();
             } else if (marker.isEmpty()
                     && !text.equals(OF_EARLIER_RELEASES)
@@ -218,12 +218,7 @@ public final class StoreIdentity {
         if (!store.list(TierLayout.markers(place.clusterId)).isEmpty()) {
             return;
         }
-        if (!blocks.canList()) {
-            if (blocks.anyExists()) {
-                throw new IOException(place.location + " has no marker of this cluster" + REMEDY);
-            }
-            return;
-        }
+
         List<StoredObject> samples =
                 ImmutableList.copyOf(Iterables.limit(blocks.from(ClusterBlocks.Cursor.FIRST), SAMPLES));
         for (StoredObject sample : samples) {
@@ -269,7 +264,7 @@ public final class StoreIdentity {
     private boolean hasMarker(NodeId node, TierStatus status) throws IOException {
         Optional<String> text = store.findText(key(node));
         if (status.getToken().isEmpty()) {
-            return text.isPresent(); // it is starting, or runs an earlier release
+            return text.isPresent(); // it is starting
         }
         Optional<Marker> fresh = text.flatMap(Marker::parse)
                 .filter(marker -> marker.token.equals(status.getToken()) && marker.sequence >= status.getSequence());

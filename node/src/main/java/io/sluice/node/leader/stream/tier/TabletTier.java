@@ -9,7 +9,6 @@ import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.CipherFrames;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.LocatedBlock;
@@ -51,8 +50,6 @@ public record TabletTier(Log log, Tier tier) {
         Reply execute(Command command);
 
         long millis();
-
-        int format();
     }
 
     /** The shards with objects, or else those that have had records; read page by page. */
@@ -83,9 +80,7 @@ public record TabletTier(Log log, Tier tier) {
         UnaryOperator<Bytes> encryptor = tier.encryptor().get();
         TierObject object = new TierObject(key);
         fill(object, shard, encryptor);
-        List<TierBlock> blocks = object.finish().stream()
-                .map(block -> log.format() >= Format.CHECKED_TIER ? block : block.with(key, List.of()))
-                .toList();
+        List<TierBlock> blocks = object.finish();
         boolean full = object.isFull();
         if (blocks.isEmpty()) {
             return false;
@@ -154,9 +149,7 @@ public record TabletTier(Log log, Tier tier) {
      */
     public Trim prepareTrim(TierShard shard, long localMillis) throws IOException {
         long beforeMillis = log.millis() - localMillis;
-        if (log.format() < Format.CHECKED_TIER) {
-            return new Trim(() -> trim(shard, localMillis, 0, beforeMillis), Optional.empty());
-        }
+
         List<TierBlock> due = ((StreamReply.Blocks)
                         log.query(new StreamQuery.Blocks(shard.stream(), shard.shard(), 0, true)))
                 .blocks().stream()

@@ -8,7 +8,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.codec.EntryCodec;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -269,9 +268,7 @@ public final class TierDuty {
 
     private List<TabletId> ledTablets() {
         return tablets.held().stream()
-                .filter(tablet -> !tablet.equals(TabletId.CATALOG)
-                        && tablets.leads(tablet)
-                        && tablets.format(tablet) >= Format.EIGHTH)
+                .filter(tablet -> !tablet.equals(TabletId.CATALOG) && tablets.leads(tablet))
                 .toList();
     }
 
@@ -298,11 +295,6 @@ public final class TierDuty {
         @Override
         public long millis() {
             return tablets.logMillis(tablet);
-        }
-
-        @Override
-        public int format() {
-            return tablets.format(tablet);
         }
     }
 }

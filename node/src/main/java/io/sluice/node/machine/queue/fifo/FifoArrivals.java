@@ -35,7 +35,7 @@ public final class FifoArrivals {
                 snapshot.origin(), context.nowMillis(), 0, 0, 0, snapshot.payload(), snapshot.place());
         Optional<MessageOrigin> movedAs = Optional.of(MessageOrigin.at(
                         snapshot.origin().queue(), snapshot.origin().sequence()))
-                .filter(any -> context.moment().format() >= Format.VALUES_AS_ON_AWS);
+                .filter(any -> context.moment().format() >= Format.KEPT_FIFO_IDS);
         append(
                 begun,
                 new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source, movedAs),

@@ -126,7 +126,7 @@ public final class StandardSends {
                 0,
                 snapshot.history(),
                 arrivalRank(snapshot),
-                context.moment().format() >= Format.BOUNDED_ENTRIES ? snapshot.sentMillis() : 0);
+                context.moment().format() >= Format.ARRIVAL_TIMES ? snapshot.sentMillis() : 0);
         held.show(sequence, row);
         context.tx()
                 .insert(

@@ -21,10 +21,7 @@ final class UnseenMessagesTest {
     @AutoClose
     private final QueueApi api = new QueueApi();
 
-    @ParameterizedTest
-    @CsvSource({Format.UNSEEN_MESSAGES + ", true", Format.EIGHTH + ", false"})
-    void aReleaseIsUncountedOnlyInItsFormat(int format, boolean uncounted) {
-        api.router.setFormat(format);
+    @Test void aReleaseOfUnseenMessagesIsNotCounted() {
         TestConsumer consumer = consumerOfOneMessage();
         String receipt = consumer.awaitMessages(1).get(0).getReceiptHandle();
 
@@ -32,8 +29,8 @@ final class UnseenMessagesTest {
                 .setRelease(
                         ConsumeRelease.newBuilder().addReceiptHandles(receipt).setUnseen(true)));
 
-        assertThat(consumer.responses().get(0).getStarted().getReturnsUnseen()).isEqualTo(uncounted);
-        assertThat(awaitRelease().unseen()).isEqualTo(uncounted);
+        assertThat(consumer.responses().get(0).getStarted().getReturnsUnseen()).isTrue();
+        assertThat(awaitRelease().unseen()).isTrue();
     }
 
     @Test
