@@ -17,56 +17,6 @@ import java.util.List;
 
 /** Commands of the catalog, tablet 0. */
 public sealed interface CatalogCommand extends Command {
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-    /** Visitor with one rule per command. */
-    interface Rules<T, R> {
-        R encryptSecret(EncryptSecret command, T context);
-
-        R form(Form command, T context);
-
-        R reserve(Reserve command, T context);
-
-        R activate(Activate command, T context);
-
-        R retire(Retire command, T context);
-
-        R forget(Forget command, T context);
-
-        R addTablets(AddTablets command, T context);
-
-        R confirmReplica(ConfirmReplica command, T context);
-
-        R setDraining(SetDraining command, T context);
-
-        R reserveMove(ReserveMove command, T context);
-
-        R unblock(Unblock command, T context);
-
-        R putKey(PutKey command, T context);
-
-        R dropKey(DropKey command, T context);
-
-        R noteKeyUses(NoteKeyUses command, T context);
-
-        R setMembers(SetMembers command, T context);
-
-        R setPlacement(SetPlacement command, T context);
-
-        R abandonTablet(AbandonTablet command, T context);
-
-        R endRestorePause(EndRestorePause command, T context);
-
-        R setEncryptionKeys(SetEncryptionKeys command, T context);
-
-        R reserveDedicated(ReserveDedicated command, T context);
-
-        R setQuota(SetQuota command, T context);
-
-        R setQuotaReached(SetQuotaReached command, T context);
-
-        R countResources(CountResources command, T context);
-    }
 
     /**
      * Records the cluster's identity. Has no effect if the cluster is already formed.
@@ -79,11 +29,6 @@ public sealed interface CatalogCommand extends Command {
     record Form(String clusterId, String secret, List<NodeId> nodes, int dataTablets) implements CatalogCommand {
         public Form {
             nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.form(this, context);
         }
     }
 
@@ -99,41 +44,20 @@ public sealed interface CatalogCommand extends Command {
             this(name, false);
         }
 
-
         @Override
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reserve(this, context);
-        }
     }
 
     /** Makes a reserved resource visible, after its tablet has created it. */
-    record Activate(ResourceId resource) implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.activate(this, context);
-        }
-    }
+    record Activate(ResourceId resource) implements CatalogCommand {}
 
     /** Hides a resource and blocks its name. Its rows are deleted afterwards. */
-    record Retire(ResourceId resource) implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.retire(this, context);
-        }
-    }
+    record Retire(ResourceId resource) implements CatalogCommand {}
 
     /** Removes a retired resource from the catalog after its rows were deleted. */
-    record Forget(ResourceId resource) implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.forget(this, context);
-        }
-    }
+    record Forget(ResourceId resource) implements CatalogCommand {}
 
     /** Adds data tablets. Replies with {@link CatalogReply.TabletsAdded}. */
     record AddTablets(int count) implements CatalogCommand {
@@ -141,28 +65,13 @@ public sealed interface CatalogCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.addTablets(this, context);
-        }
     }
 
     /** Records that a node has created its replica of a tablet, so that the node never creates an empty one again. */
-    record ConfirmReplica(TabletId tablet, NodeId node) implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.confirmReplica(this, context);
-        }
-    }
+    record ConfirmReplica(TabletId tablet, NodeId node) implements CatalogCommand {}
 
     /** Excludes a node from leadership, or allows it again. */
-    record SetDraining(NodeId node, boolean draining) implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setDraining(this, context);
-        }
-    }
+    record SetDraining(NodeId node, boolean draining) implements CatalogCommand {}
 
     /**
      * Reserves one of the account's active move tasks for a resource, or rejects if the limit is reached. The
@@ -174,20 +83,10 @@ public sealed interface CatalogCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reserveMove(this, context);
-        }
     }
 
     /** Removes expired name blocks, a bounded number per command. */
-    record Unblock() implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.unblock(this, context);
-        }
-    }
+    record Unblock() implements CatalogCommand {}
 
     /** Stores a new access key. Replies with {@link CatalogReply.Keys} that contains it, or rejects. */
     record PutKey(@Proto(inline = true) AccessKey key) implements CatalogCommand {
@@ -196,51 +95,23 @@ public sealed interface CatalogCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.putKey(this, context);
-        }
     }
 
     /** Deletes an access key. */
-    record DropKey(String id) implements CatalogCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.dropKey(this, context);
-        }
-    }
+    record DropKey(String id) implements CatalogCommand {}
 
     /** Records the use of access keys. Unknown ids are ignored. */
     record NoteKeyUses(List<String> ids) implements CatalogCommand {
         public NoteKeyUses {
             ids = List.copyOf(ids);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.noteKeyUses(this, context);
-        }
     }
 
     /** Replaces the members. Rejected unless the epoch follows the stored one. */
-    record SetMembers(Membership membership) implements CatalogCommand {
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setMembers(this, context);
-        }
-    }
+    record SetMembers(Membership membership) implements CatalogCommand {}
 
     /** Replaces the placement if its epoch is the stored one. Replies with {@link CatalogReply.TabletsAdded}. */
-    record SetPlacement(Placement placement, int addedTablets) implements CatalogCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setPlacement(this, context);
-        }
-    }
+    record SetPlacement(Placement placement, int addedTablets) implements CatalogCommand {}
 
     /** Like {@link Reserve}, but a new resource takes so many spare tablets for itself. */
     record ReserveDedicated(@Proto(inline = true) ResourceName name, boolean early, int tablets)
@@ -255,11 +126,6 @@ public sealed interface CatalogCommand extends Command {
         public boolean takesSpareTablets() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reserveDedicated(this, context);
-        }
     }
 
     /** Lets topics call their outside endpoints, for which they wait after a restore. Idempotent. */
@@ -268,21 +134,10 @@ public sealed interface CatalogCommand extends Command {
         public int formatMin() {
             return Format.HARMLESS_RESTORES;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.endRestorePause(this, context);
-        }
     }
 
     /** Replaces the keys of encryption at rest. Rejected unless the epoch follows the stored one. */
-    record SetEncryptionKeys(EncryptionKeys keys) implements CatalogCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setEncryptionKeys(this, context);
-        }
-    }
+    record SetEncryptionKeys(EncryptionKeys keys) implements CatalogCommand {}
 
     /**
      * Begins a tablet again on the given voters, and deletes what it held. Rejected unless the placement has that
@@ -293,47 +148,17 @@ public sealed interface CatalogCommand extends Command {
         public AbandonTablet(long epoch, ReplicaSet set) {
             this(epoch, set, new ResourceId(0));
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.abandonTablet(this, context);
-        }
     }
 
     /** Replaces the stored secret of an access key by its encryption, unless the key was created again meanwhile. */
-    record EncryptSecret(String id, long createdMillis, Bytes secret) implements CatalogCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.encryptSecret(this, context);
-        }
-    }
+    record EncryptSecret(String id, long createdMillis, Bytes secret) implements CatalogCommand {}
 
     /** Replaces the quota of an account, or the default. */
-    record SetQuota(String account, Quota quota) implements CatalogCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setQuota(this, context);
-        }
-    }
+    record SetQuota(String account, Quota quota) implements CatalogCommand {}
 
     /** Records the quota on bytes that an account has reached; 0 once it has room again. */
-    record SetQuotaReached(String account, long reachedBytes) implements CatalogCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setQuotaReached(this, context);
-        }
-    }
+    record SetQuotaReached(String account, long reachedBytes) implements CatalogCommand {}
 
     /** Counts a bounded number of the resources from earlier formats towards their accounts. */
-    record CountResources() implements CatalogCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.countResources(this, context);
-        }
-    }
+    record CountResources() implements CatalogCommand {}
 }

@@ -26,7 +26,8 @@ public sealed interface Command
     long CLEARING_BYTES = 1 << 20;
 
     /**
-     * Lowest format of a tablet that takes this command. Override it only in a command that needs a format above {@link Format#LOWEST_SERVED}, for itself or for one of its fields.
+     * Lowest format of a tablet that takes this command. Override it only in a command that needs a format above {@link
+     * Format#LOWEST_SERVED}, for itself or for one of its fields.
      */
     default int formatMin() {
         return Format.LOWEST_SERVED;

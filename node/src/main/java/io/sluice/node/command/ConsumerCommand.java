@@ -18,47 +18,6 @@ import java.util.TreeMap;
 /** Commands of consumer groups. They go to the catalog, which has the shards. */
 @Proto("consumer")
 public sealed interface ConsumerCommand extends Command {
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-
-    /** Visitor with one method per command. */
-    interface Rules<T, R> {
-        R putSchema(PutSchema command, T context);
-
-        R planBatch(PlanBatch command, T context);
-
-        R updateResource(UpdateResource command, T context);
-
-        R createResource(CreateResource command, T context);
-
-        R create(Create command, T context);
-
-        R createPipe(CreatePipe command, T context);
-
-        R updatePipe(UpdatePipe command, T context);
-
-        R pausePipe(PausePipe command, T context);
-
-        R reportPipe(ReportPipe command, T context);
-
-        R delete(Delete command, T context);
-
-        R join(Join command, T context);
-
-        R leave(Leave command, T context);
-
-        R checkpoint(Checkpoint command, T context);
-
-        R release(Release command, T context);
-
-        R reset(Reset command, T context);
-
-        R restart(Restart command, T context);
-
-        R weigh(Weigh command, T context);
-
-        R heartbeat(Heartbeat command, T context);
-    }
 
     /**
      * Creates a group.
@@ -73,11 +32,6 @@ public sealed interface ConsumerCommand extends Command {
         @Override
         public boolean addsData() {
             return true;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.create(this, context);
         }
     }
 
@@ -96,11 +50,6 @@ public sealed interface ConsumerCommand extends Command {
         public int formatMin() {
             return pipe.formatMin();
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.createPipe(this, context);
-        }
     }
 
     /** Changes the target and the filter of a pipe. It keeps its kind: see {@link Pipe#hasKindOf}. */
@@ -109,21 +58,10 @@ public sealed interface ConsumerCommand extends Command {
         public int formatMin() {
             return pipe.formatMin();
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.updatePipe(this, context);
-        }
     }
 
     /** Pauses a pipe, or resumes it and forgets its last error. */
-    record PausePipe(ResourceId source, String group, boolean paused) implements ConsumerCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.pausePipe(this, context);
-        }
-    }
+    record PausePipe(ResourceId source, String group, boolean paused) implements ConsumerCommand {}
 
     /**
      * Stores the last error of a pipe; empty after a success.
@@ -134,40 +72,16 @@ public sealed interface ConsumerCommand extends Command {
         public ReportPipe(ResourceId source, String group, String error) {
             this(source, group, error, 0);
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reportPipe(this, context);
-        }
     }
 
     /** Deletes a group without members, or a pipe. */
-    record Delete(ResourceId stream, String group) implements ConsumerCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.delete(this, context);
-        }
-    }
+    record Delete(ResourceId stream, String group) implements ConsumerCommand {}
 
     /** Adds a member. It replaces a member of the same name and gets its shards. */
-    record Join(ResourceId stream, String group, GroupMember member) implements ConsumerCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.join(this, context);
-        }
-    }
+    record Join(ResourceId stream, String group, GroupMember member) implements ConsumerCommand {}
 
     /** Removes a member. Idempotent. */
-    record Leave(ResourceId stream, String group, long member) implements ConsumerCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.leave(this, context);
-        }
-    }
+    record Leave(ResourceId stream, String group, long member) implements ConsumerCommand {}
 
     /**
      * Moves a checkpoint forward, if the lease still holds.
@@ -176,23 +90,12 @@ public sealed interface ConsumerCommand extends Command {
      */
     record Checkpoint(
             ResourceId stream, String group, long member, long fencingNumber, ShardPosition position, LeaseState after)
-            implements ConsumerCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.checkpoint(this, context);
-        }
-    }
+            implements ConsumerCommand {}
 
     /** Moves checkpoints anywhere, and assigns their shards anew. */
     record Reset(ResourceId stream, String group, List<ShardPosition> positions) implements ConsumerCommand {
         public Reset {
             positions = List.copyOf(positions);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reset(this, context);
         }
     }
 
@@ -207,22 +110,12 @@ public sealed interface ConsumerCommand extends Command {
             shards = List.copyOf(shards);
             weights = List.copyOf(weights);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.weigh(this, context);
-        }
     }
 
     /** Tells the leader that members are alive. It answers without the log. */
     record Heartbeat(List<Long> members) implements ConsumerCommand {
         public Heartbeat {
             members = List.copyOf(members);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.heartbeat(this, context);
         }
     }
 
@@ -234,12 +127,6 @@ public sealed interface ConsumerCommand extends Command {
         public Release {
             checkpoints = List.copyOf(checkpoints);
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.release(this, context);
-        }
     }
 
     /**
@@ -249,12 +136,6 @@ public sealed interface ConsumerCommand extends Command {
     record Restart(ResourceId stream, String group, List<ShardPosition> positions) implements ConsumerCommand {
         public Restart {
             positions = List.copyOf(positions);
-        }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.restart(this, context);
         }
     }
 
@@ -280,11 +161,6 @@ public sealed interface ConsumerCommand extends Command {
         public int formatMin() {
             return pipe.formatMin();
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.createResource(this, context);
-        }
     }
 
     /** Replaces the settings of a pipe's resource, if they still have this version. */
@@ -294,11 +170,6 @@ public sealed interface ConsumerCommand extends Command {
         @Override
         public int formatMin() {
             return Creator.formatMin(creator);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.updateResource(this, context);
         }
     }
 
@@ -310,20 +181,8 @@ public sealed interface ConsumerCommand extends Command {
         public int formatMin() {
             return Math.max(Format.LOWEST_SERVED, plan.format());
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.planBatch(this, context);
-        }
     }
 
     /** Stores the columns of a schema; none delete it. */
-    record PutSchema(String account, String name, String columns) implements ConsumerCommand {
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.putSchema(this, context);
-        }
-    }
+    record PutSchema(String account, String name, String columns) implements ConsumerCommand {}
 }

@@ -1,7 +1,6 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.item.ExpressionWrite;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemIndex;
@@ -14,26 +13,6 @@ import java.util.Optional;
 /** Commands of item tables. A table is named account/name; all live on one tablet. */
 @Proto("item")
 public sealed interface ItemCommand extends Command {
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-
-    /** Visitor with one method per command. */
-    interface Rules<T, R> {
-
-        R createTable(CreateTable command, T context);
-
-        R addIndex(AddIndex command, T context);
-
-        R protect(Protect command, T context);
-
-        R deleteTable(DeleteTable command, T context);
-
-        R write(Write command, T context);
-
-        R defineTable(DefineTable command, T context);
-
-        R evaluate(Evaluate command, T context);
-    }
 
     /** Creates an empty table. */
     record CreateTable(String table, ItemTable definition) implements ItemCommand {
@@ -42,39 +21,16 @@ public sealed interface ItemCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.createTable(this, context);
-        }
     }
 
     /** Adds an index. */
-    record AddIndex(String table, ItemIndex index) implements ItemCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.addIndex(this, context);
-        }
-    }
+    record AddIndex(String table, ItemIndex index) implements ItemCommand {}
 
     /** Allows or forbids the deletion of a table. */
-    record Protect(String table, boolean deletionProtected) implements ItemCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.protect(this, context);
-        }
-    }
+    record Protect(String table, boolean deletionProtected) implements ItemCommand {}
 
     /** Deletes a table and its items. */
-    record DeleteTable(String table) implements ItemCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.deleteTable(this, context);
-        }
-    }
+    record DeleteTable(String table) implements ItemCommand {}
 
     /**
      * Applies all writes or none.
@@ -89,11 +45,6 @@ public sealed interface ItemCommand extends Command {
         @Override
         public long rowBytesMax() {
             return (long) writes.size() * Item.HEAP_BYTES_MAX;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.write(this, context);
         }
     }
 
@@ -117,11 +68,6 @@ public sealed interface ItemCommand extends Command {
         public boolean addsData() {
             return created.isPresent();
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.defineTable(this, context);
-        }
     }
 
     /** Like {@link Write}, with any expressions. */
@@ -130,11 +76,6 @@ public sealed interface ItemCommand extends Command {
         @Override
         public long rowBytesMax() {
             return (long) writes.size() * Item.HEAP_BYTES_MAX;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.evaluate(this, context);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemCondition;
 import io.sluice.node.model.item.ItemExpressions;
@@ -10,53 +9,15 @@ import java.util.List;
 /** Queries of item tables. A table is named account/name; all live on one tablet. */
 @Proto("item")
 public sealed interface ItemQuery extends Query {
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-
-    /** Visitor with one method per query. */
-    interface Rules<T, R> {
-
-        R describe(Describe query, T context);
-
-        R listTables(ListTables query, T context);
-
-        R get(Get query, T context);
-
-        R scan(Scan query, T context);
-
-        R describeSettings(DescribeSettings query, T context);
-
-        R select(Select query, T context);
-
-        R findExpired(FindExpired query, T context);
-    }
 
     /** Reads the definition of a table. */
-    record Describe(String table) implements ItemQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.describe(this, context);
-        }
-    }
+    record Describe(String table) implements ItemQuery {}
 
     /** Lists the tables of an account. */
-    record ListTables(String account) implements ItemQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.listTables(this, context);
-        }
-    }
+    record ListTables(String account) implements ItemQuery {}
 
     /** Reads one item. */
-    record Get(String table, Item key) implements ItemQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.get(this, context);
-        }
-    }
+    record Get(String table, Item key) implements ItemQuery {}
 
     /**
      * Reads items in the order of their keys.
@@ -68,21 +29,10 @@ public sealed interface ItemQuery extends Query {
         public Scan {
             conditions = List.copyOf(conditions);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.scan(this, context);
-        }
     }
 
     /** Reads a table with its settings. */
-    record DescribeSettings(String table) implements ItemQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.describeSettings(this, context);
-        }
-    }
+    record DescribeSettings(String table) implements ItemQuery {}
 
     /**
      * Reads the items that meet a key condition, in the order of the range key.
@@ -98,20 +48,8 @@ public sealed interface ItemQuery extends Query {
             boolean descending,
             int countMax,
             boolean scans)
-            implements ItemQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.select(this, context);
-        }
-    }
+            implements ItemQuery {}
 
     /** Looks through some rows of all tables for items whose time to live is over. The first row is "". */
-    record FindExpired(String from) implements ItemQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.findExpired(this, context);
-        }
-    }
+    record FindExpired(String from) implements ItemQuery {}
 }

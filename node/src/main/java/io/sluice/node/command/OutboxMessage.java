@@ -1,7 +1,6 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.MessageSnapshot;
 

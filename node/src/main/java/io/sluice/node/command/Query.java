@@ -7,7 +7,8 @@ public sealed interface Query
         permits CatalogQuery, TabletQuery, QueueQuery, TopicQuery, ConsumerQuery, ItemQuery, StreamQuery {
 
     /**
-     * Lowest format of a tablet that may be asked this query. Override it only in a query that nodes of the last release do not know.
+     * Lowest format of a tablet that may be asked this query. Override it only in a query that nodes of the last
+     * release do not know.
      */
     default int formatMin() {
         return Format.LOWEST_SERVED;

@@ -23,45 +23,6 @@ import java.util.function.ObjIntConsumer;
 public sealed interface QueueCommand extends Command {
     ResourceId queue();
 
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-    /** Visitor with one rule per command. */
-    interface Rules<T, R> {
-        R reportUnreadable(ReportUnreadable command, T context);
-
-        R create(Create command, T context);
-
-        R configure(Configure command, T context);
-
-        R send(Send command, T context);
-
-        R receive(Receive command, T context);
-
-        R delete(Delete command, T context);
-
-        R changeVisibility(ChangeVisibility command, T context);
-
-        R purge(Purge command, T context);
-
-        R startMove(StartMove command, T context);
-
-        R moveSelected(MoveSelected command, T context);
-
-        R continueMove(ContinueMove command, T context);
-
-        R cancelMove(CancelMove command, T context);
-
-        R changeGroups(ChangeGroups command, T context);
-
-        R setDelivery(SetDelivery command, T context);
-
-        R tag(Tag command, T context);
-
-        R untag(Untag command, T context);
-
-        R replacePolicy(ReplacePolicy command, T context);
-    }
-
     /**
      * A RedrivePolicy after the {@code edge} layer has located the dead-letter queue.
      *
@@ -99,11 +60,6 @@ public sealed interface QueueCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.create(this, context);
-        }
     }
 
     /**
@@ -120,11 +76,6 @@ public sealed interface QueueCommand extends Command {
 
         public Configure(ResourceId queue, SortedMap<String, String> attributes) {
             this(queue, attributes, Optional.empty());
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.configure(this, context);
         }
     }
 
@@ -147,7 +98,7 @@ public sealed interface QueueCommand extends Command {
 
         @Override
         public int formatMin() {
-            
+
             return messages.stream().anyMatch(Outgoing::hasFormerKey) ? Format.FORMER_KEYS : Format.LOWEST_SERVED;
         }
 
@@ -160,11 +111,6 @@ public sealed interface QueueCommand extends Command {
         @Override
         public boolean addsData() {
             return true;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.send(this, context);
         }
     }
 
@@ -219,11 +165,6 @@ public sealed interface QueueCommand extends Command {
             List<VisibilityChange> changes = VisibilityChange.releasing(received.receipts());
             return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone", unseen));
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.receive(this, context);
-        }
     }
 
     /**
@@ -240,11 +181,6 @@ public sealed interface QueueCommand extends Command {
         /** Not strict, as in AWS. */
         public Delete(ResourceId queue, List<Receipt> receipts) {
             this(queue, receipts, false);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.delete(this, context);
         }
     }
 
@@ -287,12 +223,6 @@ public sealed interface QueueCommand extends Command {
         public ChangeVisibility(ResourceId queue, List<VisibilityChange> changes) {
             this(queue, changes, false, "");
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.changeVisibility(this, context);
-        }
     }
 
     /**
@@ -306,11 +236,6 @@ public sealed interface QueueCommand extends Command {
         @Override
         public long rowBytesMax() {
             return CLEARING_BYTES;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.purge(this, context);
         }
     }
 
@@ -341,11 +266,6 @@ public sealed interface QueueCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.startMove(this, context);
-        }
     }
 
     /**
@@ -372,20 +292,10 @@ public sealed interface QueueCommand extends Command {
         public MoveSelected {
             sequences = List.copyOf(sequences);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.moveSelected(this, context);
-        }
     }
 
     /** Cancels an active move task. Replies with {@link QueueReply.MoveCancelled}. */
-    record CancelMove(ResourceId queue, long number) implements QueueCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.cancelMove(this, context);
-        }
-    }
+    record CancelMove(ResourceId queue, long number) implements QueueCommand {}
 
     /**
      * Changes the delivery settings of a queue. Replies with {@link Reply.Done}.
@@ -394,33 +304,18 @@ public sealed interface QueueCommand extends Command {
      * @param limits absent for no change
      */
     record SetDelivery(ResourceId queue, Optional<Boolean> paused, Optional<DeliveryLimits> limits)
-            implements QueueCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.setDelivery(this, context);
-        }
-    }
+            implements QueueCommand {}
 
     /** Applies a manual change to message groups. Replies with {@link QueueReply.GroupChanged}. */
     @Proto("group_change")
     record ChangeGroups(
-            ResourceId queue, @Proto(inline = true) GroupChange change) implements QueueCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.changeGroups(this, context);
-        }
-    }
+            ResourceId queue, @Proto(inline = true) GroupChange change) implements QueueCommand {}
 
     /** Adds tags or replaces their values. Rejects if the queue would exceed its maximum number of tags. */
     @Proto("queue_tag")
     record Tag(ResourceId queue, SortedMap<String, String> tags) implements QueueCommand {
         public Tag {
             tags = new TreeMap<>(tags);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.tag(this, context);
         }
     }
 
@@ -429,11 +324,6 @@ public sealed interface QueueCommand extends Command {
     record Untag(ResourceId queue, List<String> keys) implements QueueCommand {
         public Untag {
             keys = List.copyOf(keys);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.untag(this, context);
         }
     }
 
@@ -447,12 +337,7 @@ public sealed interface QueueCommand extends Command {
      * @param replacement the new policy; empty for none
      */
     @Proto("queue_policy")
-    record ReplacePolicy(ResourceId queue, String expected, String replacement) implements QueueCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.replacePolicy(this, context);
-        }
-    }
+    record ReplacePolicy(ResourceId queue, String expected, String replacement) implements QueueCommand {}
 
     /** Continues the move task of a queue, up to its rate and the limits per command. */
     @Proto("move_on")
@@ -460,11 +345,6 @@ public sealed interface QueueCommand extends Command {
         @Override
         public boolean addsData() {
             return true;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.continueMove(this, context);
         }
     }
 
@@ -477,11 +357,6 @@ public sealed interface QueueCommand extends Command {
 
         public ReportUnreadable {
             receipts = List.copyOf(receipts);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reportUnreadable(this, context);
         }
     }
 }

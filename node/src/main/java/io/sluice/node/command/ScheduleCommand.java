@@ -14,19 +14,6 @@ import java.util.OptionalLong;
 public sealed interface ScheduleCommand extends Command {
     ResourceId queue();
 
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-    /** Visitor with one rule per command. */
-    interface Rules<T, R> {
-        R schedule(Schedule command, T context);
-
-        R cancel(Cancel command, T context);
-
-        R reschedule(Reschedule command, T context);
-
-        R run(Run command, T context);
-    }
-
     /**
      * Creates a schedule. Replies with {@link QueueReply.Scheduled}, or rejects if the id exists.
      *
@@ -60,21 +47,11 @@ public sealed interface ScheduleCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.schedule(this, context);
-        }
     }
 
     /** Deletes a schedule. Replies with {@link Reply.Done}. */
     @Proto("schedule_cancel")
-    record Cancel(ResourceId queue, String id) implements ScheduleCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.cancel(this, context);
-        }
-    }
+    record Cancel(ResourceId queue, String id) implements ScheduleCommand {}
 
     /**
      * Changes when a schedule next sends. Replies with {@link QueueReply.Scheduled}.
@@ -88,11 +65,6 @@ public sealed interface ScheduleCommand extends Command {
         @Override
         public int formatMin() {
             return Creator.formatMin(creator);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reschedule(this, context);
         }
     }
 
@@ -138,11 +110,6 @@ public sealed interface ScheduleCommand extends Command {
         @Override
         public boolean addsData() {
             return true;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.run(this, context);
         }
     }
 }

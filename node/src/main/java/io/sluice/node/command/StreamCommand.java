@@ -18,58 +18,6 @@ import java.util.TreeMap;
 public sealed interface StreamCommand extends Command {
     ResourceId stream();
 
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-
-    /** Visitor with one method per command. */
-    interface Rules<T, R> {
-        R trimDelivered(TrimDelivered command, T context);
-
-        R seal(Seal command, T context);
-
-        R uploadAgain(UploadAgain command, T context);
-
-        R updateBlocks(UpdateBlocks command, T context);
-
-        R define(Define command, T context);
-
-        R changeRetention(ChangeRetention command, T context);
-
-        R changeTags(ChangeTags command, T context);
-
-        R confirm(Confirm command, T context);
-
-        R open(Open command, T context);
-
-        R put(Put command, T context);
-
-        R stage(Stage command, T context);
-
-        R configure(Configure command, T context);
-
-        R split(Split command, T context);
-
-        R merge(Merge command, T context);
-
-        R scale(Scale command, T context);
-
-        R spread(Spread command, T context);
-
-        R planObject(PlanObject command, T context);
-
-        R commitObject(CommitObject command, T context);
-
-        R trimTiered(TrimTiered command, T context);
-
-        R forgetObjects(ForgetObjects command, T context);
-
-        R register(Register command, T context);
-
-        R deregister(Deregister command, T context);
-
-        R claim(Claim command, T context);
-    }
-
     /** Gives a reserved stream its settings, and places its shards. */
     record Define(ResourceId stream, int shardCount, SortedMap<String, String> settings, SortedMap<String, String> tags)
             implements StreamCommand {
@@ -82,11 +30,6 @@ public sealed interface StreamCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.define(this, context);
-        }
     }
 
     /**
@@ -94,12 +37,7 @@ public sealed interface StreamCommand extends Command {
      *
      * @param increase whether the period may only grow, or only shrink
      */
-    record ChangeRetention(ResourceId stream, int retentionHours, boolean increase) implements StreamCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.changeRetention(this, context);
-        }
-    }
+    record ChangeRetention(ResourceId stream, int retentionHours, boolean increase) implements StreamCommand {}
 
     /**
      * Adds and removes tags.
@@ -112,20 +50,10 @@ public sealed interface StreamCommand extends Command {
             added = new TreeMap<>(added);
             removed = List.copyOf(removed);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.changeTags(this, context);
-        }
     }
 
     /** Records that all shards have learned a revision. Idempotent. */
-    record Confirm(ResourceId stream, long revision) implements StreamCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.confirm(this, context);
-        }
-    }
+    record Confirm(ResourceId stream, long revision) implements StreamCommand {}
 
     /**
      * Creates the shards of a tablet or brings them to a revision. Idempotent.
@@ -146,11 +74,6 @@ public sealed interface StreamCommand extends Command {
             shards = List.copyOf(shards);
             closed = List.copyOf(closed);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.open(this, context);
-        }
     }
 
     /**
@@ -169,11 +92,6 @@ public sealed interface StreamCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.put(this, context);
-        }
     }
 
     /**
@@ -187,11 +105,6 @@ public sealed interface StreamCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.stage(this, context);
-        }
     }
 
     /**
@@ -204,11 +117,6 @@ public sealed interface StreamCommand extends Command {
         public Configure {
             settings = new TreeMap<>(settings);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.configure(this, context);
-        }
     }
 
     /**
@@ -216,31 +124,13 @@ public sealed interface StreamCommand extends Command {
      *
      * @param hashKey the first of the upper child
      */
-    record Split(ResourceId stream, int shard, String hashKey) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.split(this, context);
-        }
-    }
+    record Split(ResourceId stream, int shard, String hashKey) implements StreamCommand {}
 
     /** Begins a revision in which one child replaces two adjacent shards. */
-    record Merge(ResourceId stream, int lower, int upper) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.merge(this, context);
-        }
-    }
+    record Merge(ResourceId stream, int lower, int upper) implements StreamCommand {}
 
     /** Begins a revision with a number of shards of equal width. */
-    record Scale(ResourceId stream, int shardCount) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.scale(this, context);
-        }
-    }
+    record Scale(ResourceId stream, int shardCount) implements StreamCommand {}
 
     /** Registers a consumer. */
     record Register(ResourceId stream, String consumer, SortedMap<String, String> tags) implements StreamCommand {
@@ -252,30 +142,13 @@ public sealed interface StreamCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.register(this, context);
-        }
     }
 
     /** Removes a consumer. */
-    record Deregister(ResourceId stream, String consumer) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.deregister(this, context);
-        }
-    }
+    record Deregister(ResourceId stream, String consumer) implements StreamCommand {}
 
     /** Gives a consumer's right to read a shard to a new subscription. */
-    record Claim(ResourceId stream, int shard, String consumer, long subscription) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.claim(this, context);
-        }
-    }
+    record Claim(ResourceId stream, int shard, String consumer, long subscription) implements StreamCommand {}
 
     /** Replaces the shards that belong on another tablet. The stream first takes spare ones until it owns so many. */
     record Spread(ResourceId stream, int dedicatedTablets) implements StreamCommand {
@@ -284,33 +157,16 @@ public sealed interface StreamCommand extends Command {
         public boolean takesSpareTablets() {
             return dedicatedTablets > 0;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.spread(this, context);
-        }
     }
 
     /** Records an object before it is uploaded. It is garbage unless it is committed before it is due. */
-    record PlanObject(ResourceId stream, TierGarbage plan) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.planObject(this, context);
-        }
-    }
+    record PlanObject(ResourceId stream, TierGarbage plan) implements StreamCommand {}
 
     /** Makes an uploaded object part of a shard. Rejected if it is late, or does not continue the earlier ones. */
     record CommitObject(ResourceId stream, int shard, TierGarbage plan, List<TierBlock> blocks)
             implements StreamCommand {
         public CommitObject {
             blocks = List.copyOf(blocks);
-        }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.commitObject(this, context);
         }
     }
 
@@ -319,13 +175,7 @@ public sealed interface StreamCommand extends Command {
      * objects into garbage. Replies with what is left to do, as {@link StreamReply.TierShards}.
      */
     record TrimTiered(ResourceId stream, int shard, long localMillis, long deleteDelayMillis, long before)
-            implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.trimTiered(this, context);
-        }
-    }
+            implements StreamCommand {}
 
     /** Forgets garbage of any stream after it was deleted. */
     record ForgetObjects(List<TierGarbage> objects) implements StreamCommand {
@@ -337,12 +187,6 @@ public sealed interface StreamCommand extends Command {
         public ResourceId stream() {
             return new ResourceId(0);
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.forgetObjects(this, context);
-        }
     }
 
     /** Records the keys of blocks, and moves them to a planned copy of their object if there is one. */
@@ -352,21 +196,10 @@ public sealed interface StreamCommand extends Command {
         public UpdateBlocks {
             blocks = List.copyOf(blocks);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.updateBlocks(this, context);
-        }
     }
 
     /** Forgets the upload of the records from a number on, as far as they are still on the disks. */
-    record UploadAgain(ResourceId stream, int shard, long from, long deleteDelayMillis) implements StreamCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.uploadAgain(this, context);
-        }
-    }
+    record UploadAgain(ResourceId stream, int shard, long from, long deleteDelayMillis) implements StreamCommand {}
 
     /** Has the shards of a tablet refuse puts for a time. That ends by itself, because the deletion may never come. */
     record Seal(ResourceId stream, long millis) implements StreamCommand {
@@ -374,20 +207,8 @@ public sealed interface StreamCommand extends Command {
         public int formatMin() {
             return Format.SEALED_SHARDS;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.seal(this, context);
-        }
     }
 
     /** Deletes some direct puts that precede a checkpoint and are an hour old. Replies with the first one left. */
-    record TrimDelivered(ResourceId stream, int shard, long before) implements StreamCommand {
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.trimDelivered(this, context);
-        }
-    }
+    record TrimDelivered(ResourceId stream, int shard, long before) implements StreamCommand {}
 }

@@ -1,7 +1,6 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ShardPosition;
@@ -11,63 +10,20 @@ import java.util.List;
 /** Queries of streams. Describe, Consumers and Inventory go to the catalog, all others to the tablets of shards. */
 @Proto("stream")
 public sealed interface StreamQuery extends Query {
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-
-    /** Visitor with one method per query. */
-    interface Rules<T, R> {
-        R blocks(Blocks query, T context);
-
-        R describe(Describe query, T context);
-
-        R seek(Seek query, T context);
-
-        R read(Read query, T context);
-
-        R statistics(Statistics query, T context);
-
-        R consumers(Consumers query, T context);
-
-        R inventory(Inventory query, T context);
-
-        R inspect(Inspect query, T context);
-
-        R delivered(Delivered query, T context);
-
-        R lag(Lag query, T context);
-
-        R watch(Watch query, T context);
-
-        R tierShards(TierShards query, T context);
-
-        R dueGarbage(DueGarbage query, T context);
-
-        R archived(Archived query, T context);
-    }
 
     /**
      * Reads the definition of a stream.
      *
      * @param withShards whether the reply lists the shards
      */
-    record Describe(ResourceId stream, boolean withShards) implements StreamQuery {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.describe(this, context);
-        }
-    }
+    record Describe(ResourceId stream, boolean withShards) implements StreamQuery {}
 
     /**
      * Finds the first record of a shard that arrived at or after a time.
      *
      * @param millis log time
      */
-    record Seek(ResourceId stream, int shard, long millis) implements StreamQuery {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.seek(this, context);
-        }
-    }
+    record Seek(ResourceId stream, int shard, long millis) implements StreamQuery {}
 
     /**
      * Reads whole batches of records that have not expired.
@@ -75,29 +31,13 @@ public sealed interface StreamQuery extends Query {
      * @param from lowest number wanted; the first batch may begin before it
      * @param countMax no further batch is read after this many records
      */
-    record Read(ResourceId stream, int shard, long from, int countMax) implements StreamQuery {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.read(this, context);
-        }
-    }
+    record Read(ResourceId stream, int shard, long from, int countMax) implements StreamQuery {}
 
     /** Reads the figures of a tablet's shards. */
-    record Statistics(int countMax) implements StreamQuery {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.statistics(this, context);
-        }
-    }
+    record Statistics(int countMax) implements StreamQuery {}
 
     /** Lists the registered consumers. */
-    record Consumers(ResourceId stream) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.consumers(this, context);
-        }
-    }
+    record Consumers(ResourceId stream) implements StreamQuery {}
 
     /**
      * Counts the shards of an account and lists its on-demand streams, within a page of all streams.
@@ -111,89 +51,37 @@ public sealed interface StreamQuery extends Query {
         public static Inventory after(String account, long stream) {
             return new Inventory(account, stream, Limits.PAGE_MAX);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.inventory(this, context);
-        }
     }
 
     /** Reads the layout that a tablet accepts, and the subscriptions of one of its shards. */
-    record Inspect(ResourceId stream, int shard) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.inspect(this, context);
-        }
-    }
+    record Inspect(ResourceId stream, int shard) implements StreamQuery {}
 
     /** Reads how far a topic has delivered to the shards of a tablet. */
     record Delivered(ResourceId stream, ResourceId topic, List<Long> cursors) implements StreamQuery {
         public Delivered {
             cursors = List.copyOf(cursors);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.delivered(this, context);
-        }
     }
 
     /** Measures the records of a shard from a number on, without reading them. */
-    record Lag(ResourceId stream, int shard, long from) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.lag(this, context);
-        }
-    }
+    record Lag(ResourceId stream, int shard, long from) implements StreamQuery {}
 
     /** Replies with {@link StreamReply.ReadableShards}. While that is empty, the leader waits up to this time. */
     record Watch(ResourceId stream, List<ShardPosition> positions, long waitMillis) implements StreamQuery {
         public Watch {
             positions = List.copyOf(positions);
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.watch(this, context);
-        }
     }
 
     /** A page of a tablet's shards from this one on: those with objects, or else those that have had records. */
-    record TierShards(ResourceId stream, int shard, boolean uploaded) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.tierShards(this, context);
-        }
-    }
+    record TierShards(ResourceId stream, int shard, boolean uploaded) implements StreamQuery {}
 
     /** The first objects after a given one whose time has come. Never sent to another node. */
-    record DueGarbage(TierGarbage after) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.dueGarbage(this, context);
-        }
-    }
+    record DueGarbage(TierGarbage after) implements StreamQuery {}
 
     /** The archived shards from an index on; for the catalog. */
-    record Archived(ResourceId stream, int from, int countMax) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.archived(this, context);
-        }
-    }
+    record Archived(ResourceId stream, int from, int countMax) implements StreamQuery {}
 
     /** A page of a tablet's blocks from a record on; if {@code local}, those whose records this shard still has. */
-    record Blocks(ResourceId stream, int shard, long from, boolean local) implements StreamQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.blocks(this, context);
-        }
-    }
+    record Blocks(ResourceId stream, int shard, long from, boolean local) implements StreamQuery {}
 }

@@ -2,7 +2,6 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.DeliveryBatch;
-import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
@@ -12,24 +11,6 @@ import java.util.function.ObjIntConsumer;
 
 /** Commands that every tablet supports, whatever it stores. */
 public sealed interface TabletCommand extends Command {
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-    /** Visitor with one rule per command. */
-    interface Rules<T, R> {
-        R dropResource(DropResource command, T context);
-
-        R sweep(Sweep command, T context);
-
-        R accept(Accept command, T context);
-
-        R settle(Settle command, T context);
-
-        R deliver(Deliver command, T context);
-
-        R pass(NoOp command, T context);
-
-        R raiseFormat(RaiseFormat command, T context);
-    }
 
     /** Deletes all rows of a resource. Succeeds if the resource does not exist. */
     record DropResource(ResourceId resource) implements TabletCommand {
@@ -37,20 +18,10 @@ public sealed interface TabletCommand extends Command {
         public long rowBytesMax() {
             return CLEARING_BYTES;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.dropResource(this, context);
-        }
     }
 
     /** Does a bounded part of the clean-up that is due: ends expired leases and deletes expired messages. */
-    record Sweep(ResourceId resource) implements TabletCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.sweep(this, context);
-        }
-    }
+    record Sweep(ResourceId resource) implements TabletCommand {}
 
     /**
      * Accepts outbox messages of another tablet, each at most once however often it is sent. Replies with {@link
@@ -63,12 +34,6 @@ public sealed interface TabletCommand extends Command {
             TabletId from, long first, @Proto("parcels") List<OutboxMessage> messages) implements TabletCommand {
         public Accept {
             messages = List.copyOf(messages);
-        }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.accept(this, context);
         }
     }
 
@@ -95,11 +60,6 @@ public sealed interface TabletCommand extends Command {
         public Settle(TabletId to, long first, int count, List<Long> refused) {
             this(to, first, count, refused, List.of());
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.settle(this, context);
-        }
     }
 
     /**
@@ -111,28 +71,23 @@ public sealed interface TabletCommand extends Command {
 
     /** Changes nothing. Its entry lets a replica notice that it misses earlier entries. */
     @Proto("pass")
-    record NoOp() implements TabletCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.pass(this, context);
-        }
-    }
+    record NoOp() implements TabletCommand {}
 
     /**
-     * Raises the tablet to a later {@link Format}, which applies from the next entry on and is
-     * never lowered. Earlier releases do not know this command and stop at it. So a format above {@link Format#LOWEST_SERVED} is proposed only after every member has reported that it supports it.
+     * Raises the tablet to a later {@link Format}, which applies from the next entry on and is never lowered. Earlier
+     * releases do not know this command and stop at it. So a format above {@link Format#LOWEST_SERVED} is proposed only
+     * after every member has reported that it supports it.
      *
      * @param downtimes those of the cluster, which a new tablet learns here; a tablet keeps its own if they are newer
      */
     record RaiseFormat(int format, @Proto(inline = true) Downtimes downtimes) implements TabletCommand {
         public RaiseFormat(int format) {
-            this(format, Downtimes.NONE); }
-
- @Override public int formatMin() { return Format.FIRST; }
+            this(format, Downtimes.NONE);
+        }
 
         @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.raiseFormat(this, context);
+        public int formatMin() {
+            return Format.FIRST;
         }
     }
 
@@ -146,7 +101,6 @@ public sealed interface TabletCommand extends Command {
             return batch.copiedBytes() + MESSAGE_ROW_BYTES * batch.copies();
         }
 
-
         @Override
         public boolean addsData() {
             return true;
@@ -157,11 +111,6 @@ public sealed interface TabletCommand extends Command {
             batch.targets()
                     .forEach(target ->
                             consumer.accept(target.resource(), target.items().size()));
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.deliver(this, context);
         }
     }
 }

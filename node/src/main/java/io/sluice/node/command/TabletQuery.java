@@ -2,7 +2,6 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.quota.SizePosition;
@@ -11,38 +10,15 @@ import java.util.Optional;
 /** Queries of every tablet, whatever it stores. */
 public sealed interface TabletQuery extends Query {
 
-    <T, R> R accept(Rules<T, R> rules, T read);
-
-    /** Visitor with one rule per query. */
-    interface Rules<T, R> {
-        R keyUses(KeyUses query, T context);
-
-        R unfinished(Unfinished query, T read);
-
-        R outbox(Outbox query, T read);
-
-        R sizes(Sizes query, T context);
-    }
-
     /** Lists the work that a new leader of the tablet must continue. Replies with {@link TabletReply.Unfinished}. */
-    record Unfinished() implements TabletQuery {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T read) {
-            return rules.unfinished(this, read);
-        }
-    }
+    record Unfinished() implements TabletQuery {}
 
     /**
      * Reads the first outbox messages for another tablet. Replies with {@link TabletReply.OutboxBatch}.
      *
      * @param bytesMax total payload in bytes; the first message is returned whatever its size
      */
-    record Outbox(TabletId to, @Proto("parcels_max") int messagesMax, int bytesMax) implements TabletQuery {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T read) {
-            return rules.outbox(this, read);
-        }
-    }
+    record Outbox(TabletId to, @Proto("parcels_max") int messagesMax, int bytesMax) implements TabletQuery {}
 
     /** Searches for encrypted rows, from a position on; the first is 0 and no bytes. */
     record KeyUses(int table, Bytes from) implements TabletQuery {
@@ -51,19 +27,8 @@ public sealed interface TabletQuery extends Query {
         public boolean scans() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.keyUses(this, context);
-        }
     }
 
     /** Reads what all resources of the tablet store, or only one. Replies with {@link TabletReply.Sizes}. */
-    record Sizes(SizePosition from, Optional<ResourceId> only) implements TabletQuery {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.sizes(this, context);
-        }
-    }
+    record Sizes(SizePosition from, Optional<ResourceId> only) implements TabletQuery {}
 }

@@ -25,48 +25,6 @@ import java.util.TreeMap;
 public sealed interface TopicCommand extends Command {
     ResourceId topic();
 
-    <T, R> R accept(Rules<T, R> rules, T context);
-
-
-    /** Visitor with one method per command. */
-    interface Rules<T, R> {
-        R failReplay(FailReplay command, T context);
-
-        R create(Create command, T context);
-
-        R configure(Configure command, T context);
-
-        R changeTags(ChangeTags command, T context);
-
-        R subscribe(Subscribe command, T context);
-
-        R configureSubscription(ConfigureSubscription command, T context);
-
-        R unsubscribe(Unsubscribe command, T context);
-
-        R publish(Publish command, T context);
-
-        R advance(Advance command, T context);
-
-        R replacePolicy(ReplacePolicy command, T context);
-
-        R confirmSubscription(ConfirmSubscription command, T context);
-
-        R deactivate(Deactivate command, T context);
-
-        R enqueue(Enqueue command, T context);
-
-        R sendDirect(SendDirect command, T context);
-
-        R reportAttempts(ReportAttempts command, T context);
-
-        R redeliver(Redeliver command, T context);
-
-        R advanceReplay(AdvanceReplay command, T context);
-
-        R changeEntries(ChangeEntries command, T context);
-    }
-
     /**
      * Creates a topic. If it exists, the given attributes and tags must equal the stored ones.
      *
@@ -76,11 +34,6 @@ public sealed interface TopicCommand extends Command {
         public Create {
             tags = new TreeMap<>(tags);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.create(this, context);
-        }
     }
 
     /**
@@ -88,23 +41,13 @@ public sealed interface TopicCommand extends Command {
      *
      * @param value empty for the default
      */
-    record Configure(ResourceId topic, String name, String value) implements TopicCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.configure(this, context);
-        }
-    }
+    record Configure(ResourceId topic, String name, String value) implements TopicCommand {}
 
     /** Adds and removes tags. */
     record ChangeTags(ResourceId topic, SortedMap<String, String> added, List<String> removed) implements TopicCommand {
         public ChangeTags {
             added = new TreeMap<>(added);
             removed = List.copyOf(removed);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.changeTags(this, context);
         }
     }
 
@@ -125,11 +68,6 @@ public sealed interface TopicCommand extends Command {
         public int formatMin() {
             return Creator.formatMin(subscriber.creator());
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.subscribe(this, context);
-        }
     }
 
     /**
@@ -138,23 +76,13 @@ public sealed interface TopicCommand extends Command {
      * @param value empty for the default
      */
     record ConfigureSubscription(ResourceId topic, long subscription, String name, String value)
-            implements TopicCommand {
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.configureSubscription(this, context);
-        }
-    }
+            implements TopicCommand {}
 
     /** Ends a subscription. It still gets the messages that were published before. */
     record Unsubscribe(ResourceId topic, long subscription) implements TopicCommand {
         @Override
         public long rowBytesMax() {
             return CLEARING_BYTES;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.unsubscribe(this, context);
         }
     }
 
@@ -181,11 +109,6 @@ public sealed interface TopicCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.publish(this, context);
-        }
     }
 
     /**
@@ -197,22 +120,10 @@ public sealed interface TopicCommand extends Command {
         public Advance(ResourceId topic, long next) {
             this(topic, next, Optional.empty());
         }
-
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.advance(this, context);
-        }
     }
 
     /** Replaces the policy if it is the expected one. */
-    record ReplacePolicy(ResourceId topic, String expected, String replacement) implements TopicCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.replacePolicy(this, context);
-        }
-    }
+    record ReplacePolicy(ResourceId topic, String expected, String replacement) implements TopicCommand {}
 
     /**
      * Confirms a subscription.
@@ -221,22 +132,10 @@ public sealed interface TopicCommand extends Command {
      * @param authenticated whether only a signed call may end the subscription
      */
     record ConfirmSubscription(ResourceId topic, long subscription, long tokenMillis, boolean authenticated)
-            implements TopicCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.confirmSubscription(this, context);
-        }
-    }
+            implements TopicCommand {}
 
     /** Makes a subscription unconfirmed again, and tells its endpoint. */
-    record Deactivate(ResourceId topic, long subscription) implements TopicCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.deactivate(this, context);
-        }
-    }
+    record Deactivate(ResourceId topic, long subscription) implements TopicCommand {}
 
     /**
      * Hands messages over for outside endpoints. Answers with the subscriptions whose backlog is full.
@@ -254,11 +153,6 @@ public sealed interface TopicCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.enqueue(this, context);
-        }
     }
 
     /** Hands a message over for a phone or a device that has not subscribed. */
@@ -268,22 +162,12 @@ public sealed interface TopicCommand extends Command {
         public boolean addsData() {
             return true;
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.sendDirect(this, context);
-        }
     }
 
     /** Ends or reschedules waiting deliveries, and lists their attempts. */
     record ReportAttempts(ResourceId topic, List<AttemptReport> reports) implements TopicCommand {
         public ReportAttempts {
             reports = List.copyOf(reports);
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.reportAttempts(this, context);
         }
     }
 
@@ -293,26 +177,14 @@ public sealed interface TopicCommand extends Command {
      * @param sinceMillis only those that failed from this time on
      * @param after the number of a delivery
      */
-    record Redeliver(ResourceId topic, long subscription, long sinceMillis, long after) implements TopicCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.redeliver(this, context);
-        }
-    }
+    record Redeliver(ResourceId topic, long subscription, long sinceMillis, long after) implements TopicCommand {}
 
     /**
      * Records that a replay has delivered the messages before a number.
      *
      * @param replay its id
      */
-    record AdvanceReplay(ResourceId topic, long subscription, long replay, long next) implements TopicCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.advanceReplay(this, context);
-        }
-    }
+    record AdvanceReplay(ResourceId topic, long subscription, long replay, long next) implements TopicCommand {}
 
     /** Changes an account's entries, if the expected ones are unchanged. */
     record ChangeEntries(
@@ -323,19 +195,8 @@ public sealed interface TopicCommand extends Command {
             written = List.copyOf(written);
             deletedPrefixes = List.copyOf(deletedPrefixes);
         }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.changeEntries(this, context);
-        }
     }
 
     /** Ends a replay at a message that cannot be read. Its subscription gets nothing until it has a new policy. */
-    record FailReplay(ResourceId topic, long subscription, long replay, String reason) implements TopicCommand {
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.failReplay(this, context);
-        }
-    }
+    record FailReplay(ResourceId topic, long subscription, long replay, String reason) implements TopicCommand {}
 }

@@ -109,7 +109,7 @@ public final class TabletMachine implements Machine {
         ReadContext context =
                 new ReadContext(view, Math.max(clockMillis, row(view).millis()), goesOn);
         if (query instanceof TabletQuery own) {
-            return own.accept(tablet, context);
+            return tablet.answer(own, context);
         }
         for (KindRules kind : kinds) {
             Optional<Reply> reply = kind.query(query, context);
@@ -168,7 +168,7 @@ public final class TabletMachine implements Machine {
 
     private Reply run(Command command, ApplyContext context) {
         if (command instanceof TabletCommand own) {
-            return own.accept(tablet, context);
+            return tablet.run(own, context);
         }
         for (KindRules kind : kinds) {
             Optional<Reply> reply = kind.apply(command, context);

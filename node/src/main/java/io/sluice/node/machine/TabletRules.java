@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The commands and queries that every tablet supports, whatever it stores. */
-final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, TabletQuery.Rules<ReadContext, Reply> {
+final class TabletRules {
     private final List<KindRules> kinds;
     private final List<OutboxRules> addressees;
 
@@ -40,8 +40,16 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
         Outbox.destinations(context.view()).forEach(to -> consumer.accept(new Effect.Outgoing(to)));
     }
 
-    @Override
-    public Reply unfinished(TabletQuery.Unfinished query, ReadContext context) {
+    Reply answer(TabletQuery query, ReadContext context) {
+        return switch (query) {
+            case TabletQuery.KeyUses key -> KeySearch.step(key, context.view(), context.goesOn());
+            case TabletQuery.Unfinished _ -> unfinished(context);
+            case TabletQuery.Outbox outbox -> Outbox.front(context.view(), outbox);
+            case TabletQuery.Sizes sizes -> SizeScan.page(sizes, context.view());
+        };
+    }
+
+    private Reply unfinished(ReadContext context) {
         List<TabletReply.PendingWork> moving = new ArrayList<>();
         List<TabletReply.PendingWork> scheduled = new ArrayList<>();
         hints(context, hint -> {
@@ -54,30 +62,25 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
         return new TabletReply.Unfinished(Outbox.destinations(context.view()), moving, scheduled);
     }
 
-    @Override
-    public Reply keyUses(TabletQuery.KeyUses query, ReadContext context) {
-        return KeySearch.step(query, context.view(), context.goesOn());
+    Reply run(TabletCommand command, ApplyContext context) {
+        return switch (command) {
+            case TabletCommand.DropResource drop -> dropResource(drop, context);
+            case TabletCommand.Sweep sweep -> sweep(sweep, context);
+            case TabletCommand.Accept accept -> accept(accept, context);
+            case TabletCommand.Settle settle -> settle(settle, context);
+            case TabletCommand.Deliver deliver -> deliver(deliver, context);
+            case TabletCommand.NoOp _ -> Reply.Done.DONE;
+            case TabletCommand.RaiseFormat raise -> raiseFormat(raise, context);
+        };
     }
 
-    @Override
-    public Reply outbox(TabletQuery.Outbox query, ReadContext context) {
-        return Outbox.front(context.view(), query);
-    }
-
-    @Override
-    public Reply sizes(TabletQuery.Sizes query, ReadContext context) {
-        return SizeScan.page(query, context.view());
-    }
-
-    @Override
-    public Reply dropResource(TabletCommand.DropResource command, ApplyContext context) {
+    private Reply dropResource(TabletCommand.DropResource command, ApplyContext context) {
         kinds.forEach(kind -> kind.drop(command.resource(), context));
         DeliveryCursors.drop(context.tx(), command.resource());
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply sweep(TabletCommand.Sweep command, ApplyContext context) {
+    private Reply sweep(TabletCommand.Sweep command, ApplyContext context) {
         // A resource that is not swept stays due, so the leader asks again.
         if (!context.cleanup().isExhausted()) {
             kinds.forEach(kind -> kind.sweep(command.resource(), context));
@@ -85,8 +88,7 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply accept(TabletCommand.Accept command, ApplyContext context) {
+    private Reply accept(TabletCommand.Accept command, ApplyContext context) {
         return new TabletReply.Accepted(Inbox.take(
                 context.tx(),
                 command.from(),
@@ -95,8 +97,7 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
                 message -> arrive(message, command.from(), context)));
     }
 
-    @Override
-    public Reply settle(TabletCommand.Settle command, ApplyContext context) {
+    private Reply settle(TabletCommand.Settle command, ApplyContext context) {
         for (Outbox.Settled settled : Outbox.settle(context.tx(), command.to(), command.first() + command.count())) {
             boolean refused = command.refused().contains(settled.sequence());
             Optional<TabletCommand.Replacement> replacement = command.replacements().stream()
@@ -112,8 +113,7 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply deliver(TabletCommand.Deliver command, ApplyContext context) {
+    private Reply deliver(TabletCommand.Deliver command, ApplyContext context) {
         return DeliveryCursors.deliver(
                 context.tx(),
                 command.batch(),
@@ -121,13 +121,7 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
                 (resource, items) -> kinds.stream().anyMatch(kind -> kind.deliver(resource, items, context)));
     }
 
-    @Override
-    public Reply pass(TabletCommand.NoOp command, ApplyContext context) {
-        return Reply.Done.DONE;
-    }
-
-    @Override
-    public Reply raiseFormat(TabletCommand.RaiseFormat command, ApplyContext context) {
+    private Reply raiseFormat(TabletCommand.RaiseFormat command, ApplyContext context) {
         Format.requireKnown(command.format());
         context.learn(command.downtimes());
         if (command.format() > context.nextFormat()) {

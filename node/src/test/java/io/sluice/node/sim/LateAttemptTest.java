@@ -32,7 +32,9 @@ final class LateAttemptTest {
         restart();
         assertThat(apply(new RequestId(1, 1, 8, true))).isEqualTo(new Reply.Rejected(RejectionCode.REQUEST_ID_REUSED));
         assertThat(apply(GENERATED)).isEqualTo(Reply.Done.DONE);
-        assertThat(apply(new RequestId(GENERATED.client(), GENERATED.call()))).as("through a node that is behind").isEqualTo(Reply.Done.DONE);
+        assertThat(apply(new RequestId(GENERATED.client(), GENERATED.call())))
+                .as("through a node that is behind")
+                .isEqualTo(Reply.Done.DONE);
         assertThat(apply(new RequestId(1, 1, (5L << 32) + 8, true)))
                 .as("under another key")
                 .isEqualTo(Reply.Done.DONE);

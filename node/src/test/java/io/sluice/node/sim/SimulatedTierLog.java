@@ -5,7 +5,6 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.leader.stream.tier.TabletTier;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,5 +49,4 @@ final class SimulatedTierLog implements TabletTier.Log {
     public long millis() {
         return router.tasks.nowMillis();
     }
-
 }

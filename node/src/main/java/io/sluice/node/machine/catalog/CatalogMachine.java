@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The rules of the catalog: names, ids and placement of resources, and the limits on creating them. */
-public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, Reply>, KindRules {
+public final class CatalogMachine implements KindRules {
     private static final Keys.Only ONLY = new Keys.Only();
     private static final ResourceId NOBODY = new ResourceId(0);
     /** A creation that has not ended after so long was given up. */
@@ -55,16 +55,43 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
 
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
-        return command instanceof CatalogCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+        return command instanceof CatalogCommand own ? Optional.of(run(own, context)) : Optional.empty();
     }
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof CatalogQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+        return query instanceof CatalogQuery own ? Optional.of(queries.answer(own, context)) : Optional.empty();
     }
 
-    @Override
-    public Reply form(CatalogCommand.Form command, ApplyContext context) {
+    private Reply run(CatalogCommand command, ApplyContext context) {
+        return switch (command) {
+            case CatalogCommand.EncryptSecret encrypt -> AccessKeys.encrypt(encrypt, context);
+            case CatalogCommand.Form form -> form(form, context);
+            case CatalogCommand.Reserve reserve -> place(reserve, 0, context);
+            case CatalogCommand.Activate activate -> change(activate.resource(), State.RESERVED, State.ACTIVE, context);
+            case CatalogCommand.Retire retire -> retire(retire, context);
+            case CatalogCommand.Forget forget -> forget(forget, context);
+            case CatalogCommand.AddTablets add -> PlacementRules.addTablets(add.count(), context);
+            case CatalogCommand.ConfirmReplica confirm -> confirmReplica(confirm, context);
+            case CatalogCommand.SetDraining set -> setDraining(set, context);
+            case CatalogCommand.ReserveMove reserve -> reserveMove(reserve, context);
+            case CatalogCommand.Unblock _ -> unblock(context);
+            case CatalogCommand.PutKey put -> AccessKeys.put(put, context);
+            case CatalogCommand.DropKey drop -> AccessKeys.drop(drop, context);
+            case CatalogCommand.NoteKeyUses note -> AccessKeys.noteUses(note, context);
+            case CatalogCommand.SetMembers set -> MemberRules.set(set.membership(), context);
+            case CatalogCommand.SetPlacement set -> PlacementRules.set(set, context);
+            case CatalogCommand.AbandonTablet abandon -> abandonTablet(abandon, context);
+            case CatalogCommand.EndRestorePause _ -> endRestorePause(context);
+            case CatalogCommand.SetEncryptionKeys set -> setEncryptionKeys(set, context);
+            case CatalogCommand.ReserveDedicated reserve -> reserveDedicated(reserve, context);
+            case CatalogCommand.SetQuota set -> AccountRules.setQuota(set, context);
+            case CatalogCommand.SetQuotaReached set -> AccountRules.setReached(set, context);
+            case CatalogCommand.CountResources _ -> countResources(context);
+        };
+    }
+
+    private Reply form(CatalogCommand.Form command, ApplyContext context) {
         Tx tx = context.tx();
         if (!PlacementRules.fit(1, command.dataTablets())) {
             return PlacementRules.TOO_MANY_TABLETS;
@@ -87,13 +114,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply reserve(CatalogCommand.Reserve command, ApplyContext context) {
-        return place(command, 0, context);
-    }
-
-    @Override
-    public Reply reserveDedicated(CatalogCommand.ReserveDedicated command, ApplyContext context) {
+    private Reply reserveDedicated(CatalogCommand.ReserveDedicated command, ApplyContext context) {
         Reply reply = place(new CatalogCommand.Reserve(command.name(), command.early()), command.tablets(), context);
         if (reply instanceof CatalogReply.Placed placed) {
             retireAbandonedOwners(placed.resource(), context);
@@ -172,13 +193,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return new CatalogReply.Placed(resource, row.tablet(), false, AccountRules.defaultLimits(tx, row.name()));
     }
 
-    @Override
-    public Reply activate(CatalogCommand.Activate command, ApplyContext context) {
-        return change(command.resource(), State.RESERVED, State.ACTIVE, context);
-    }
-
-    @Override
-    public Reply retire(CatalogCommand.Retire command, ApplyContext context) {
+    private Reply retire(CatalogCommand.Retire command, ApplyContext context) {
         Optional<ResourceRow> row = resource(context.tx(), command.resource());
         if (row.isEmpty() || row.get().state() == State.RETIRED) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
@@ -198,8 +213,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return change(command.resource(), row.get().state(), State.RETIRED, context);
     }
 
-    @Override
-    public Reply forget(CatalogCommand.Forget command, ApplyContext context) {
+    private Reply forget(CatalogCommand.Forget command, ApplyContext context) {
         Tx tx = context.tx();
         Optional<ResourceRow> row = resource(tx, command.resource());
         if (row.isPresent() && row.get().state() == State.RETIRED) {
@@ -214,18 +228,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply addTablets(CatalogCommand.AddTablets command, ApplyContext context) {
-        return PlacementRules.addTablets(command.count(), context);
-    }
-
-    @Override
-    public Reply setPlacement(CatalogCommand.SetPlacement command, ApplyContext context) {
-        return PlacementRules.set(command, context);
-    }
-
-    @Override
-    public Reply abandonTablet(CatalogCommand.AbandonTablet command, ApplyContext context) {
+    private Reply abandonTablet(CatalogCommand.AbandonTablet command, ApplyContext context) {
         Placement stored = StoredPlacement.get(context.tx());
         TabletId tablet = command.set().tablet();
         if (command.epoch() != stored.epoch() || stored.find(tablet).isEmpty()) {
@@ -240,8 +243,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
                 new CatalogCommand.SetPlacement(stored.with(command.set()).inNextGeneration(tablet), 0), context);
     }
 
-    @Override
-    public Reply confirmReplica(CatalogCommand.ConfirmReplica command, ApplyContext context) {
+    private Reply confirmReplica(CatalogCommand.ConfirmReplica command, ApplyContext context) {
         Keys.OfNumber key = new Keys.OfNumber(command.tablet().value());
         Optional<TabletRow> row = context.tx().get(CatalogTables.TABLETS, key);
         if (row.isEmpty()) {
@@ -266,8 +268,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply setDraining(CatalogCommand.SetDraining command, ApplyContext context) {
+    private Reply setDraining(CatalogCommand.SetDraining command, ApplyContext context) {
         Keys.Text key = new Keys.Text(command.node().value());
         if (context.tx().get(CatalogTables.NODES, key).isEmpty()) {
             return new Reply.Rejected(
@@ -278,21 +279,14 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply setMembers(CatalogCommand.SetMembers command, ApplyContext context) {
-        return MemberRules.set(command.membership(), context);
-    }
-
-    @Override
-    public Reply endRestorePause(CatalogCommand.EndRestorePause command, ApplyContext context) {
+    private Reply endRestorePause(ApplyContext context) {
         if (context.tx().get(CatalogTables.RESTORE_PAUSE, ONLY).isPresent()) {
             context.tx().delete(CatalogTables.RESTORE_PAUSE, ONLY);
         }
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply setEncryptionKeys(CatalogCommand.SetEncryptionKeys command, ApplyContext context) {
+    private Reply setEncryptionKeys(CatalogCommand.SetEncryptionKeys command, ApplyContext context) {
         EncryptionKeys stored =
                 context.tx().get(CatalogTables.ENCRYPTION_KEYS, ONLY).orElse(EncryptionKeys.NONE);
         if (command.keys().epoch() != stored.epoch() + 1) {
@@ -302,52 +296,19 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply reserveMove(CatalogCommand.ReserveMove command, ApplyContext context) {
+    private Reply reserveMove(CatalogCommand.ReserveMove command, ApplyContext context) {
         return resource(context.tx(), command.resource())
                 .filter(row -> row.state() == State.ACTIVE)
                 .map(row -> ActiveMoves.reserve(row.name(), context))
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, ""));
     }
 
-    @Override
-    public Reply unblock(CatalogCommand.Unblock command, ApplyContext context) {
+    private Reply unblock(ApplyContext context) {
         BlockedNames.clear(context);
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply putKey(CatalogCommand.PutKey command, ApplyContext context) {
-        return AccessKeys.put(command, context);
-    }
-
-    @Override
-    public Reply encryptSecret(CatalogCommand.EncryptSecret command, ApplyContext context) {
-        return AccessKeys.encrypt(command, context);
-    }
-
-    @Override
-    public Reply dropKey(CatalogCommand.DropKey command, ApplyContext context) {
-        return AccessKeys.drop(command, context);
-    }
-
-    @Override
-    public Reply noteKeyUses(CatalogCommand.NoteKeyUses command, ApplyContext context) {
-        return AccessKeys.noteUses(command, context);
-    }
-
-    @Override
-    public Reply setQuota(CatalogCommand.SetQuota command, ApplyContext context) {
-        return AccountRules.setQuota(command, context);
-    }
-
-    @Override
-    public Reply setQuotaReached(CatalogCommand.SetQuotaReached command, ApplyContext context) {
-        return AccountRules.setReached(command, context);
-    }
-
-    @Override
-    public Reply countResources(CatalogCommand.CountResources command, ApplyContext context) {
+    private Reply countResources(ApplyContext context) {
         AccountRules.countResources(context);
         return Reply.Done.DONE;
     }

@@ -27,15 +27,33 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers queries about the catalog. */
-final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
+final class CatalogQueries {
     /** Sorts after every ASCII character that a name can have. */
     private static final String AFTER_ALL = "\u007f";
 
     private static final int RETIRED_MAX = 100;
 
+    Reply answer(CatalogQuery query, ReadContext context) {
+        return switch (query) {
+            case CatalogQuery.GetOrigin _ -> getOrigin(context);
+            case CatalogQuery.FindKey find -> AccessKeys.find(find, context.view());
+            case CatalogQuery.ListKeys list -> AccessKeys.list(list, context.view());
+            case CatalogQuery.Locate locate -> locate(locate, context);
+            case CatalogQuery.ListNames list -> listNames(list, context);
+            case CatalogQuery.DescribeCluster _ -> describeCluster(context);
+            case CatalogQuery.ListSources list -> listSources(list, context);
+            case CatalogQuery.FindReplacement find -> findReplacement(find, context);
+            case CatalogQuery.GetMembers _ -> new CatalogReply.Members(StoredPlacement.members(context.view()));
+            case CatalogQuery.GetIdMasks get -> IdMaskRules.get(context.view(), get.resource());
+            case CatalogQuery.GetName get -> getName(get, context);
+            case CatalogQuery.ListHeld list -> listHeld(list, context);
+            case CatalogQuery.ListAccounts list -> AccountRules.list(context.view(), list.from(), list.countMax());
+            case CatalogQuery.GetUsage get -> getUsage(get, context);
+        };
+    }
+
     /** Finds the tablet of an active resource. */
-    @Override
-    public Reply locate(CatalogQuery.Locate query, ReadContext context) {
+    private Reply locate(CatalogQuery.Locate query, ReadContext context) {
         return context.view()
                 .get(CatalogTables.NAMES, CatalogTables.nameKey(query.name()))
                 .flatMap(name -> resource(context.view(), name.resource())
@@ -46,8 +64,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     }
 
     /** A page of active names. */
-    @Override
-    public Reply listNames(CatalogQuery.ListNames query, ReadContext context) {
+    private Reply listNames(CatalogQuery.ListNames query, ReadContext context) {
         List<ResourceName> names = new ArrayList<>();
         boolean[] more = {false};
         String from = query.after().compareTo(query.prefix()) > 0 ? query.after() : query.prefix();
@@ -78,8 +95,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     }
 
     /** A page of the active resources that send their dead letters to another one. */
-    @Override
-    public Reply listSources(CatalogQuery.ListSources query, ReadContext context) {
+    private Reply listSources(CatalogQuery.ListSources query, ReadContext context) {
         Optional<ResourceRow> target = resource(context.view(), query.target());
         if (target.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
@@ -115,8 +131,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     }
 
     /** Finds the active resource that has a name now, in the account of another resource. */
-    @Override
-    public Reply findReplacement(CatalogQuery.FindReplacement query, ReadContext context) {
+    private Reply findReplacement(CatalogQuery.FindReplacement query, ReadContext context) {
         return resource(context.view(), query.neighbour())
                 .map(ResourceRow::name)
                 .map(near -> new ResourceName(near.kind(), near.account(), query.name()))
@@ -124,23 +139,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, query.name()));
     }
 
-    @Override
-    public Reply findKey(CatalogQuery.FindKey query, ReadContext context) {
-        return AccessKeys.find(query, context.view());
-    }
-
-    @Override
-    public Reply listKeys(CatalogQuery.ListKeys query, ReadContext context) {
-        return AccessKeys.list(query, context.view());
-    }
-
-    @Override
-    public Reply getIdMasks(CatalogQuery.GetIdMasks query, ReadContext context) {
-        return IdMaskRules.get(context.view(), query.resource());
-    }
-
-    @Override
-    public Reply getName(CatalogQuery.GetName query, ReadContext context) {
+    private Reply getName(CatalogQuery.GetName query, ReadContext context) {
         return new CatalogReply.Names(
                 context
                         .view()
@@ -151,8 +150,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 false);
     }
 
-    @Override
-    public Reply listHeld(CatalogQuery.ListHeld query, ReadContext context) {
+    private Reply listHeld(CatalogQuery.ListHeld query, ReadContext context) {
         int max = CatalogQuery.ListHeld.NAMES_MAX;
         Collection<ResourceRow> held =
                 TabletContents.of(context.view(), query.tablet(), max + 1).values();
@@ -160,13 +158,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 held.stream().limit(max).map(ResourceRow::name).toList(), held.size() > max);
     }
 
-    @Override
-    public Reply listAccounts(CatalogQuery.ListAccounts query, ReadContext context) {
-        return AccountRules.list(context.view(), query.from(), query.countMax());
-    }
-
-    @Override
-    public Reply getUsage(CatalogQuery.GetUsage query, ReadContext context) {
+    private Reply getUsage(CatalogQuery.GetUsage query, ReadContext context) {
         CatalogReply.Accounts page = AccountRules.list(context.view(), query.accountsFrom(), query.accountsMax());
         return new CatalogReply.Usage(
                 List.of(),
@@ -177,8 +169,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 !page.counted());
     }
 
-    @Override
-    public Reply getOrigin(CatalogQuery.GetOrigin query, ReadContext context) {
+    private Reply getOrigin(ReadContext context) {
         return new CatalogReply.Origin(
                 new String(
                         context.view()
@@ -190,13 +181,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 context.view().get(CatalogTables.RESTORE_PAUSE, new Keys.Only()).isPresent());
     }
 
-    @Override
-    public Reply getMembers(CatalogQuery.GetMembers query, ReadContext context) {
-        return new CatalogReply.Members(StoredPlacement.members(context.view()));
-    }
-
-    @Override
-    public Reply describeCluster(CatalogQuery.DescribeCluster query, ReadContext context) {
+    private Reply describeCluster(ReadContext context) {
         View view = context.view();
         Optional<ClusterRow> cluster = view.get(CatalogTables.CLUSTER, new Keys.Only());
         List<CatalogReply.Member> members = new ArrayList<>();

@@ -19,27 +19,39 @@ import java.util.List;
 import java.util.Optional;
 
 /** The commands of item tables. */
-public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyContext, Reply> {
+public final class ItemMachine implements KindRules {
     private final ItemQueries queries = new ItemQueries();
 
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
-        return command instanceof ItemCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+        return command instanceof ItemCommand own ? Optional.of(run(own, context)) : Optional.empty();
     }
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof ItemQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+        return query instanceof ItemQuery own ? Optional.of(queries.answer(own, context)) : Optional.empty();
     }
 
-    @Override
-    public Reply createTable(ItemCommand.CreateTable command, ApplyContext context) {
+    private Reply run(ItemCommand command, ApplyContext context) {
+        return switch (command) {
+            case ItemCommand.CreateTable create -> createTable(create, context);
+            case ItemCommand.AddIndex add -> addIndex(add, context);
+            case ItemCommand.Protect protect -> protect(protect, context);
+            case ItemCommand.DeleteTable delete -> deleteTable(delete, context);
+            case ItemCommand.Write write ->
+                new ItemTransaction(context.tx()).run(write.writes(), PreparedWrite::of, write.returnsItems());
+            case ItemCommand.DefineTable define -> TableChanges.defineTable(define, context);
+            case ItemCommand.Evaluate evaluate ->
+                new ItemTransaction(context.tx()).run(evaluate.writes(), PreparedWrite::of, evaluate.returnsItems());
+        };
+    }
+
+    private Reply createTable(ItemCommand.CreateTable command, ApplyContext context) {
         String name = command.table();
         return TableChanges.create(name, command.definition(), context, table -> define(name, table, context.tx()));
     }
 
-    @Override
-    public Reply addIndex(ItemCommand.AddIndex command, ApplyContext context) {
+    private Reply addIndex(ItemCommand.AddIndex command, ApplyContext context) {
         return ItemRows.withTable(context.tx(), command.table(), table -> {
             List<ItemIndex> indexes = new ArrayList<>(table.indexes());
             if (!indexes.contains(command.index())) {
@@ -49,8 +61,7 @@ public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyCont
         });
     }
 
-    @Override
-    public Reply protect(ItemCommand.Protect command, ApplyContext context) {
+    private Reply protect(ItemCommand.Protect command, ApplyContext context) {
         return ItemRows.withTable(
                 context.tx(),
                 command.table(),
@@ -58,8 +69,7 @@ public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyCont
                         command.table(), table.withDeletionProtected(command.deletionProtected()), context.tx()));
     }
 
-    @Override
-    public Reply deleteTable(ItemCommand.DeleteTable command, ApplyContext context) {
+    private Reply deleteTable(ItemCommand.DeleteTable command, ApplyContext context) {
         Tx tx = context.tx();
         return ItemRows.withTable(tx, command.table(), table -> {
             if (table.deletionProtected()) {
@@ -72,21 +82,6 @@ public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyCont
             tx.deleteRange(ItemTables.ITEMS, ItemRows.first(command.table()), ItemRows.end(command.table()));
             return new ItemReply.Described(table);
         });
-    }
-
-    @Override
-    public Reply write(ItemCommand.Write command, ApplyContext context) {
-        return new ItemTransaction(context.tx()).run(command.writes(), PreparedWrite::of, command.returnsItems());
-    }
-
-    @Override
-    public Reply evaluate(ItemCommand.Evaluate command, ApplyContext context) {
-        return new ItemTransaction(context.tx()).run(command.writes(), PreparedWrite::of, command.returnsItems());
-    }
-
-    @Override
-    public Reply defineTable(ItemCommand.DefineTable command, ApplyContext context) {
-        return TableChanges.defineTable(command, context);
     }
 
     private static Reply define(String name, ItemTable table, Tx tx) {

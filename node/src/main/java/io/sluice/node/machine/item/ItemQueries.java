@@ -14,26 +14,29 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The queries of item tables. */
-final class ItemQueries implements ItemQuery.Rules<ReadContext, Reply> {
-    @Override
-    public Reply describe(ItemQuery.Describe query, ReadContext context) {
-        return ItemRows.withTable(context.view(), query.table(), ItemReply.Described::new);
+final class ItemQueries {
+    Reply answer(ItemQuery query, ReadContext context) {
+        return switch (query) {
+            case ItemQuery.Describe describe ->
+                ItemRows.withTable(context.view(), describe.table(), ItemReply.Described::new);
+            case ItemQuery.ListTables list -> new ItemReply.Tables(ItemRows.tables(context.view(), list.account()));
+            case ItemQuery.Get get -> get(get, context);
+            case ItemQuery.Scan scan -> scan(scan, context);
+            case ItemQuery.DescribeSettings describe -> describeSettings(describe, context);
+            case ItemQuery.Select select ->
+                withSchema(
+                        context.view(), select.table(), schema -> new SortedPage(select, schema).read(context.view()));
+            case ItemQuery.FindExpired find -> new ExpiredItems(context).find(find.from());
+        };
     }
 
-    @Override
-    public Reply describeSettings(ItemQuery.DescribeSettings query, ReadContext context) {
+    private Reply describeSettings(ItemQuery.DescribeSettings query, ReadContext context) {
         View view = context.view();
         return ItemRows.withTable(
                 view, query.table(), table -> new ItemReply.Configured(table, ItemRows.settings(view, query.table())));
     }
 
-    @Override
-    public Reply listTables(ItemQuery.ListTables query, ReadContext context) {
-        return new ItemReply.Tables(ItemRows.tables(context.view(), query.account()));
-    }
-
-    @Override
-    public Reply get(ItemQuery.Get query, ReadContext context) {
+    private Reply get(ItemQuery.Get query, ReadContext context) {
         View view = context.view();
         return withSchema(
                 view,
@@ -44,8 +47,7 @@ final class ItemQueries implements ItemQuery.Rules<ReadContext, Reply> {
                         .orElseGet(schema::mismatch));
     }
 
-    @Override
-    public Reply scan(ItemQuery.Scan query, ReadContext context) {
+    private Reply scan(ItemQuery.Scan query, ReadContext context) {
         View view = context.view();
         return withSchema(view, query.table(), schema -> {
             Optional<Keys.Text> after = query.after().exists()
@@ -58,16 +60,6 @@ final class ItemQueries implements ItemQuery.Rules<ReadContext, Reply> {
             view.scan(ItemTables.ITEMS, new Keys.Text(after.get().value() + ' '), ItemRows.end(query.table()), page);
             return new ItemReply.Page(page.items, page.last.only(schema.attributes()));
         });
-    }
-
-    @Override
-    public Reply select(ItemQuery.Select query, ReadContext context) {
-        return withSchema(context.view(), query.table(), schema -> new SortedPage(query, schema).read(context.view()));
-    }
-
-    @Override
-    public Reply findExpired(ItemQuery.FindExpired query, ReadContext context) {
-        return new ExpiredItems(context).find(query.from());
     }
 
     private static Reply withSchema(View view, String name, Function<KeySchema, Reply> rule) {

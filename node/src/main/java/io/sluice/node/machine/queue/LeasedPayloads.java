@@ -3,7 +3,6 @@ package io.sluice.node.machine.queue;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply.Received;
 import io.sluice.node.command.QueueReply.ReceivedOne;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.MessageHistory;
@@ -34,11 +33,10 @@ final class LeasedPayloads {
 
     /**
      * For the reply to a receive. Many receives share a log entry, so large payloads are omitted: the caller's node
-     * reads them once it has reserved memory. 
+     * reads them once it has reserved memory.
      */
     static Received fill(View view, QueueCommand.Receive receive, Received leased) {
-        long bytesMax =  INLINE_BYTES + (long) INLINE_BYTES_PER_MESSAGE * receive.messagesMax()
-                ;
+        long bytesMax = INLINE_BYTES + (long) INLINE_BYTES_PER_MESSAGE * receive.messagesMax();
         return read(view, receive.queue(), leased, bytesMax);
     }
 

@@ -50,7 +50,7 @@ import java.util.function.Function;
  * The rules of queues, as in Amazon SQS. Those of standard queues are here; {@link FifoRules} has the rules that differ
  * for FIFO queues.
  */
-public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Reply>, KindRules {
+public final class QueueMachine implements KindRules {
     private final ScheduleRules schedules = new ScheduleRules();
     private final QueueQueries queries;
 
@@ -61,28 +61,40 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
         if (command instanceof QueueCommand own) {
-            return Optional.of(own.accept(this, context));
+            return Optional.of(run(own, context));
         }
-        return command instanceof ScheduleCommand own ? Optional.of(own.accept(schedules, context)) : Optional.empty();
+        return command instanceof ScheduleCommand own ? Optional.of(schedules.apply(own, context)) : Optional.empty();
     }
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof QueueQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+        return query instanceof QueueQuery own ? Optional.of(queries.answer(own, context)) : Optional.empty();
     }
 
-    @Override
-    public Reply create(QueueCommand.Create command, ApplyContext context) {
-        return QueueCreation.create(command, context);
+    private Reply run(QueueCommand command, ApplyContext context) {
+        return switch (command) {
+            case QueueCommand.ReportUnreadable report -> reportUnreadable(report, context);
+            case QueueCommand.Create create -> QueueCreation.create(create, context);
+            case QueueCommand.Configure configure -> QueueCreation.configure(configure, context);
+            case QueueCommand.Send send -> send(send, context);
+            case QueueCommand.Receive receive -> receive(receive, context);
+            case QueueCommand.Delete delete -> delete(delete, context);
+            case QueueCommand.ChangeVisibility change -> changeVisibility(change, context);
+            case QueueCommand.Purge purge -> QueueRemoval.purge(purge, context);
+            case QueueCommand.StartMove start -> MoveRules.start(start, context);
+            case QueueCommand.MoveSelected move -> MoveRules.picked(move, context);
+            case QueueCommand.ContinueMove move ->
+                MoveRules.goOn(move.queue(), context).orElse(Reply.Done.DONE);
+            case QueueCommand.CancelMove cancel -> MoveRules.cancel(cancel, context);
+            case QueueCommand.ChangeGroups change -> changeGroups(change, context);
+            case QueueCommand.SetDelivery set -> setDelivery(set, context);
+            case QueueCommand.Tag tag -> SettingsEdits.tag(tag, context);
+            case QueueCommand.Untag untag -> SettingsEdits.untag(untag, context);
+            case QueueCommand.ReplacePolicy replace -> SettingsEdits.replacePolicy(replace, context);
+        };
     }
 
-    @Override
-    public Reply configure(QueueCommand.Configure command, ApplyContext context) {
-        return QueueCreation.configure(command, context);
-    }
-
-    @Override
-    public Reply send(QueueCommand.Send command, ApplyContext context) {
+    private Reply send(QueueCommand.Send command, ApplyContext context) {
         return QueueRuleRunner.run(command, context, fifo -> FifoRules.send(command, fifo, context), (ledger, held) -> {
             Optional<Reply> refusal = SizeLimits.refusal(command, ledger, context, message -> false);
             if (refusal.isPresent()) {
@@ -99,8 +111,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         });
     }
 
-    @Override
-    public Reply receive(QueueCommand.Receive command, ApplyContext context) {
+    private Reply receive(QueueCommand.Receive command, ApplyContext context) {
         return QueueRuleRunner.run(
                 command, context, fifo -> FifoRules.receive(command, fifo, context), (ledger, held) -> {
                     boolean freshEnough = QueueRuleRunner.expire(ledger, held, context);
@@ -112,10 +123,10 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     /**
-     * Any receipt deletes its message, even after the lease has expired: the work was done.  A receipt that deletes nothing succeeds too.
+     * Any receipt deletes its message, even after the lease has expired: the work was done. A receipt that deletes
+     * nothing succeeds too.
      */
-    @Override
-    public Reply delete(QueueCommand.Delete command, ApplyContext context) {
+    private Reply delete(QueueCommand.Delete command, ApplyContext context) {
         return QueueRuleRunner.run(
                 command, context, fifo -> FifoRules.delete(command, fifo, context), (ledger, held) -> {
                     List<Reply> replies = new ArrayList<>(command.receipts().size());
@@ -139,8 +150,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                 });
     }
 
-    @Override
-    public Reply changeVisibility(QueueCommand.ChangeVisibility command, ApplyContext context) {
+    private Reply changeVisibility(QueueCommand.ChangeVisibility command, ApplyContext context) {
         Function<FifoQueue, Reply> inFifo = fifo -> FifoRules.changeVisibility(command, fifo);
         return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
             List<Reply> replies = new ArrayList<>(command.changes().size());
@@ -179,8 +189,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply reportUnreadable(QueueCommand.ReportUnreadable command, ApplyContext context) {
+    private Reply reportUnreadable(QueueCommand.ReportUnreadable command, ApplyContext context) {
         return QueueRuleRunner.run(
                 command, context, fifo -> FifoRules.parkAt(command.receipts(), fifo), (ledger, held) -> {
                     for (Receipt receipt : command.receipts()) {
@@ -195,33 +204,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                 });
     }
 
-    @Override
-    public Reply purge(QueueCommand.Purge command, ApplyContext context) {
-        return QueueRemoval.purge(command, context);
-    }
-
-    @Override
-    public Reply startMove(QueueCommand.StartMove command, ApplyContext context) {
-        return MoveRules.start(command, context);
-    }
-
-    @Override
-    public Reply cancelMove(QueueCommand.CancelMove command, ApplyContext context) {
-        return MoveRules.cancel(command, context);
-    }
-
-    @Override
-    public Reply continueMove(QueueCommand.ContinueMove command, ApplyContext context) {
-        return MoveRules.goOn(command.queue(), context).orElse(Reply.Done.DONE);
-    }
-
-    @Override
-    public Reply moveSelected(QueueCommand.MoveSelected command, ApplyContext context) {
-        return MoveRules.picked(command, context);
-    }
-
-    @Override
-    public Reply changeGroups(QueueCommand.ChangeGroups command, ApplyContext context) {
+    private Reply changeGroups(QueueCommand.ChangeGroups command, ApplyContext context) {
         return QueueRuleRunner.run(
                 command,
                 context,
@@ -229,29 +212,13 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                 (ledger, held) -> TenantChanges.make(command.change(), ledger, context));
     }
 
-    @Override
-    public Reply setDelivery(QueueCommand.SetDelivery command, ApplyContext context) {
+    private Reply setDelivery(QueueCommand.SetDelivery command, ApplyContext context) {
         return QueueRuleRunner.run(
                 command,
                 context,
                 fifo -> DeliveryRules.set(command, fifo.ledger().base(), fifo.groups()::review, context.nowMillis()),
                 (ledger, held) -> DeliveryRules.set(
                         command, ledger, () -> TenantChanges.review(ledger, context.tx()), context.nowMillis()));
-    }
-
-    @Override
-    public Reply tag(QueueCommand.Tag command, ApplyContext context) {
-        return SettingsEdits.tag(command, context);
-    }
-
-    @Override
-    public Reply untag(QueueCommand.Untag command, ApplyContext context) {
-        return SettingsEdits.untag(command, context);
-    }
-
-    @Override
-    public Reply replacePolicy(QueueCommand.ReplacePolicy command, ApplyContext context) {
-        return SettingsEdits.replacePolicy(command, context);
     }
 
     @Override

@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 
 /** Answers queries about queues. */
-public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> {
+public final class QueueQueries {
     private final ScheduleQueries schedules = new ScheduleQueries();
     private final PayloadFilter.Maker filters;
 
@@ -42,15 +42,33 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
         this.filters = filters;
     }
 
+    Reply answer(QueueQuery query, ReadContext context) {
+        return switch (query) {
+            case QueueQuery.CountMessages count -> countMessages(count, context);
+            case QueueQuery.DescribeQueue describe -> describeQueue(describe, context);
+            case QueueQuery.Peek peek -> peek(peek, context);
+            case QueueQuery.ReadLeased read ->
+                LeasedPayloads.read(context.view(), read.queue(), new QueueReply.Received(read.messages()));
+            case QueueQuery.ListMoves list -> listMoves(list, context);
+            case QueueQuery.DescribeDelivery describe -> DeliveryRules.describe(describe, context);
+            case QueueQuery.ListGroups list -> GroupQueries.list(list, context);
+            case QueueQuery.ListTags list -> listTags(list, context);
+            case QueueQuery.GetSchedule get -> schedules.get(get, context);
+            case QueueQuery.ListSchedules list -> schedules.list(list, context);
+            case QueueQuery.DueSchedules due -> schedules.due(due, context);
+            case QueueQuery.Trace trace -> Traces.query(trace, context);
+            case QueueQuery.Browse browse -> browse(browse, context);
+            case QueueQuery.CountDeadLetters count -> counts(count, context);
+        };
+    }
+
     /** Returns messages of a queue without receiving them. */
-    @Override
-    public Reply browse(QueueQuery.Browse query, ReadContext context) {
+    private Reply browse(QueueQuery.Browse query, ReadContext context) {
         return BrowseScan.answer(query, context, filters);
     }
 
     /** Counts dead letters by reason and source queue. */
-    @Override
-    public Reply counts(QueueQuery.CountDeadLetters query, ReadContext context) {
+    private Reply counts(QueueQuery.CountDeadLetters query, ReadContext context) {
         return BrowseScan.count(query, context, filters);
     }
 
@@ -58,8 +76,7 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
      * Attributes and counters; messages whose lease or delay is over count as visible, even if no command has processed
      * them. Of a larger number only the first count, until the sweeps have caught up.
      */
-    @Override
-    public Reply describeQueue(QueueQuery.DescribeQueue query, ReadContext context) {
+    private Reply describeQueue(QueueQuery.DescribeQueue query, ReadContext context) {
         return QueueLedger.of(context.view(), query.queue())
                 .map(ledger -> ledger.settings().isFifo()
                         ? FifoQueries.described(FifoLedger.of(context.view(), ledger), context)
@@ -68,8 +85,7 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
     }
 
     /** Whether a receive would find a message. */
-    @Override
-    public Reply peek(QueueQuery.Peek query, ReadContext context) {
+    private Reply peek(QueueQuery.Peek query, ReadContext context) {
         return QueueLedger.of(context.view(), query.resource())
                 .<Reply>map(ledger -> {
                     long due = firstDue(ledger, context.view());
@@ -82,14 +98,8 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                 .orElseGet(() -> new QueueReply.Readiness(false, false, Long.MAX_VALUE, 0));
     }
 
-    @Override
-    public Reply readLeased(QueueQuery.ReadLeased query, ReadContext context) {
-        return LeasedPayloads.read(context.view(), query.queue(), new QueueReply.Received(query.messages()));
-    }
-
     /** The stored moves out of a queue, newest first. */
-    @Override
-    public Reply listMoves(QueueQuery.ListMoves query, ReadContext context) {
+    private Reply listMoves(QueueQuery.ListMoves query, ReadContext context) {
         if (QueueLedger.of(context.view(), query.queue()).isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
         }
@@ -131,31 +141,14 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
         return moving;
     }
 
-    @Override
-    public Reply trace(QueueQuery.Trace query, ReadContext context) {
-        return Traces.query(query, context);
-    }
-
-    @Override
-    public Reply listGroups(QueueQuery.ListGroups query, ReadContext context) {
-        return GroupQueries.list(query, context);
-    }
-
-    @Override
-    public Reply describeDelivery(QueueQuery.DescribeDelivery query, ReadContext context) {
-        return DeliveryRules.describe(query, context);
-    }
-
-    @Override
-    public Reply listTags(QueueQuery.ListTags query, ReadContext context) {
+    private Reply listTags(QueueQuery.ListTags query, ReadContext context) {
         return context.view()
                 .get(QueueTables.SETTINGS, new Keys.OfResource(query.queue()))
                 .<Reply>map(row -> new Reply.Tags(row.tags()))
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, ""));
     }
 
-    @Override
-    public Reply countMessages(QueueQuery.CountMessages query, ReadContext context) {
+    private Reply countMessages(QueueQuery.CountMessages query, ReadContext context) {
         List<QueueCount> counts = new ArrayList<>();
         context.view()
                 .scan(
@@ -273,20 +266,5 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                 : view.get(QueueTables.MESSAGES, new Keys.InResource(queue, first[0]))
                         .map(row -> row.sentMillis())
                         .orElse(0L);
-    }
-
-    @Override
-    public Reply getSchedule(QueueQuery.GetSchedule query, ReadContext context) {
-        return schedules.get(query, context);
-    }
-
-    @Override
-    public Reply listSchedules(QueueQuery.ListSchedules query, ReadContext context) {
-        return schedules.list(query, context);
-    }
-
-    @Override
-    public Reply dueSchedules(QueueQuery.DueSchedules query, ReadContext context) {
-        return schedules.due(query, context);
     }
 }

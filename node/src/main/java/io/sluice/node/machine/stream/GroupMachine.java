@@ -32,21 +32,44 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The commands of consumer groups and pipes. */
-public final class GroupMachine implements KindRules, ConsumerCommand.Rules<ApplyContext, Reply> {
+public final class GroupMachine implements KindRules {
     private final GroupQueries queries = new GroupQueries();
 
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
-        return command instanceof ConsumerCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+        return command instanceof ConsumerCommand own ? Optional.of(run(own, context)) : Optional.empty();
     }
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof ConsumerQuery own ? Optional.of(own.accept(queries, context.view())) : Optional.empty();
+        return query instanceof ConsumerQuery own ? Optional.of(queries.answer(own, context.view())) : Optional.empty();
     }
 
-    @Override
-    public Reply create(ConsumerCommand.Create command, ApplyContext context) {
+    private Reply run(ConsumerCommand command, ApplyContext context) {
+        return switch (command) {
+            case ConsumerCommand.PutSchema put -> SchemaRules.put(put, context.tx());
+            case ConsumerCommand.PlanBatch plan -> PipeResourceRules.planBatch(plan, context.tx());
+            case ConsumerCommand.UpdateResource update -> PipeResourceRules.update(update, context);
+            case ConsumerCommand.CreateResource create -> createResource(create, context);
+            case ConsumerCommand.Create create -> create(create, context);
+            case ConsumerCommand.CreatePipe create -> createPipe(create, context);
+            case ConsumerCommand.UpdatePipe update -> updatePipe(update, context);
+            case ConsumerCommand.PausePipe pause -> pausePipe(pause, context);
+            case ConsumerCommand.ReportPipe report -> reportPipe(report, context);
+            case ConsumerCommand.Delete delete -> delete(delete, context);
+            case ConsumerCommand.Join join -> join(join, context);
+            case ConsumerCommand.Leave leave -> leave(leave, context);
+            case ConsumerCommand.Checkpoint checkpoint -> checkpoint(checkpoint, context);
+            case ConsumerCommand.Release release -> release(release, context);
+            case ConsumerCommand.Reset reset -> reset(reset, context);
+            case ConsumerCommand.Restart restart -> restart(restart, context);
+            case ConsumerCommand.Weigh weigh -> weigh(weigh, context);
+            case ConsumerCommand.Heartbeat _ ->
+                new Reply.Rejected(RejectionCode.NOT_READY, "only the leader of the catalog takes heartbeats");
+        };
+    }
+
+    private Reply create(ConsumerCommand.Create command, ApplyContext context) {
         Tx tx = context.tx();
         return DefinitionRules.with(tx, command.stream(), definition -> {
             if (tx.get(StreamTables.GROUPS, new Keys.TextIn(command.stream(), command.group()))
@@ -65,8 +88,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         });
     }
 
-    @Override
-    public Reply createPipe(ConsumerCommand.CreatePipe command, ApplyContext context) {
+    private Reply createPipe(ConsumerCommand.CreatePipe command, ApplyContext context) {
         if (GroupQueries.pipes(context.tx()).size() >= Limits.PIPES_MAX) {
             return limit("cluster", Limits.PIPES_MAX, "pipes");
         }
@@ -99,31 +121,14 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                 .store(List.of(), context);
     }
 
-    @Override
-    public Reply createResource(ConsumerCommand.CreateResource command, ApplyContext context) {
+    private Reply createResource(ConsumerCommand.CreateResource command, ApplyContext context) {
         return PipeResourceRules.create(
                 command,
                 context,
                 () -> createPipe(new ConsumerCommand.CreatePipe(command.pipe(), command.positions()), context));
     }
 
-    @Override
-    public Reply updateResource(ConsumerCommand.UpdateResource command, ApplyContext context) {
-        return PipeResourceRules.update(command, context);
-    }
-
-    @Override
-    public Reply planBatch(ConsumerCommand.PlanBatch command, ApplyContext context) {
-        return PipeResourceRules.planBatch(command, context.tx());
-    }
-
-    @Override
-    public Reply putSchema(ConsumerCommand.PutSchema command, ApplyContext context) {
-        return SchemaRules.put(command, context.tx());
-    }
-
-    @Override
-    public Reply updatePipe(ConsumerCommand.UpdatePipe command, ApplyContext context) {
+    private Reply updatePipe(ConsumerCommand.UpdatePipe command, ApplyContext context) {
         Pipe wanted = command.pipe();
         Keys.TextIn key = new Keys.TextIn(wanted.source(), wanted.group());
         if (context.tx()
@@ -138,8 +143,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
     }
 
     /** Whoever pauses a pipe after a restore takes that pause over, so the end of the restore leaves it. */
-    @Override
-    public Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
+    private Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
         return FilterRules.refusal(command, context)
                 .orElseGet(() -> changePipe(
                         new Keys.TextIn(command.source(), command.group()),
@@ -149,8 +153,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                         context));
     }
 
-    @Override
-    public Reply reportPipe(ConsumerCommand.ReportPipe command, ApplyContext context) {
+    private Reply reportPipe(ConsumerCommand.ReportPipe command, ApplyContext context) {
         return changePipe(
                 new Keys.TextIn(command.source(), command.group()), pipe -> reported(pipe, command, context), context);
     }
@@ -178,8 +181,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply delete(ConsumerCommand.Delete command, ApplyContext context) {
+    private Reply delete(ConsumerCommand.Delete command, ApplyContext context) {
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             if (!group.members().isEmpty() && !group.name().startsWith(Pipe.GROUP_PREFIX)) {
                 return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_IN_USE, group.name());
@@ -194,8 +196,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         });
     }
 
-    @Override
-    public Reply join(ConsumerCommand.Join command, ApplyContext context) {
+    private Reply join(ConsumerCommand.Join command, ApplyContext context) {
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupMember joining = command.member();
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
@@ -214,8 +215,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         });
     }
 
-    @Override
-    public Reply leave(ConsumerCommand.Leave command, ApplyContext context) {
+    private Reply leave(ConsumerCommand.Leave command, ApplyContext context) {
         return GroupLeases.withGroup(
                 context.tx(),
                 command.stream(),
@@ -228,8 +228,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                                 context));
     }
 
-    @Override
-    public Reply checkpoint(ConsumerCommand.Checkpoint command, ApplyContext context) {
+    private Reply checkpoint(ConsumerCommand.Checkpoint command, ApplyContext context) {
         Tx tx = context.tx();
         return GroupLeases.withGroup(tx, command.stream(), command.group(), group -> {
             Optional<ShardLease> moved = moved(command, group, tx);
@@ -245,8 +244,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         });
     }
 
-    @Override
-    public Reply release(ConsumerCommand.Release command, ApplyContext context) {
+    private Reply release(ConsumerCommand.Release command, ApplyContext context) {
         ConsumerCommand.Checkpoint first = command.checkpoints().get(0);
         return GroupLeases.withGroup(context.tx(), first.stream(), first.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), first.stream(), group);
@@ -279,8 +277,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         return new Keys.InLine(command.stream(), group.id(), command.position().shard());
     }
 
-    @Override
-    public Reply reset(ConsumerCommand.Reset command, ApplyContext context) {
+    private Reply reset(ConsumerCommand.Reset command, ApplyContext context) {
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
             leases.moveTo(command.positions());
@@ -289,8 +286,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         });
     }
 
-    @Override
-    public Reply restart(ConsumerCommand.Restart command, ApplyContext context) {
+    private Reply restart(ConsumerCommand.Restart command, ApplyContext context) {
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
             leases.restartAt(command.positions());
@@ -299,8 +295,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         });
     }
 
-    @Override
-    public Reply weigh(ConsumerCommand.Weigh command, ApplyContext context) {
+    private Reply weigh(ConsumerCommand.Weigh command, ApplyContext context) {
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
             for (int i = 0; i < command.shards().size(); i++) {
@@ -309,11 +304,6 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
             }
             return leases.store(group.members(), context);
         });
-    }
-
-    @Override
-    public Reply heartbeat(ConsumerCommand.Heartbeat command, ApplyContext context) {
-        return new Reply.Rejected(RejectionCode.NOT_READY, "only the leader of the catalog takes heartbeats");
     }
 
     @Override

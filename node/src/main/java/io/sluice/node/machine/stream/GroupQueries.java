@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The queries of consumer groups and pipes. */
-final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
+final class GroupQueries {
     private static final int STREAMS_PAGE_MAX = 100;
 
     static final Keys.TextIn FIRST = new Keys.TextIn(Keys.OfResource.FIRST.resource(), "");
@@ -28,8 +28,19 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
         return pipes;
     }
 
-    @Override
-    public Reply describe(ConsumerQuery.Describe query, View view) {
+    Reply answer(ConsumerQuery query, View view) {
+        return switch (query) {
+            case ConsumerQuery.ListSchemas list -> new ConsumerReply.Schemas(SchemaRules.all(view, list.account()));
+            case ConsumerQuery.FindResources find -> findResources(find, view);
+            case ConsumerQuery.Describe describe -> describe(describe, view);
+            case ConsumerQuery.Assignment assignment -> assignment(assignment, view);
+            case ConsumerQuery.ListGroups list -> listGroups(list, view);
+            case ConsumerQuery.ListPipes _ -> new ConsumerReply.Pipes(pipes(view));
+            case ConsumerQuery.ListStreams list -> listStreams(list, view);
+        };
+    }
+
+    private Reply describe(ConsumerQuery.Describe query, View view) {
         return GroupLeases.withGroup(
                 view,
                 query.stream(),
@@ -37,8 +48,7 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
                 group -> new ConsumerReply.Described(group, new GroupLeases(view, query.stream(), group).ordered()));
     }
 
-    @Override
-    public Reply assignment(ConsumerQuery.Assignment query, View view) {
+    private Reply assignment(ConsumerQuery.Assignment query, View view) {
         return GroupLeases.withGroup(
                 view,
                 query.stream(),
@@ -54,20 +64,13 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
                                 .toList()));
     }
 
-    @Override
-    public Reply listGroups(ConsumerQuery.ListGroups query, View view) {
+    private Reply listGroups(ConsumerQuery.ListGroups query, View view) {
         return new ConsumerReply.Groups(StoredGroups.of(view, query.stream()).stream()
                 .map(ConsumerGroup::name)
                 .toList());
     }
 
-    @Override
-    public Reply listPipes(ConsumerQuery.ListPipes query, View view) {
-        return new ConsumerReply.Pipes(pipes(view));
-    }
-
-    @Override
-    public Reply listStreams(ConsumerQuery.ListStreams query, View view) {
+    private Reply listStreams(ConsumerQuery.ListStreams query, View view) {
         List<ResourceId> streams = new ArrayList<>();
         // One seek for each stream, because it can have thousands of groups.
         for (int sought = 0; sought == streams.size() && sought < STREAMS_PAGE_MAX; sought++) {
@@ -78,8 +81,7 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
         return new ConsumerReply.Streams(streams);
     }
 
-    @Override
-    public Reply findResources(ConsumerQuery.FindResources query, View view) {
+    private Reply findResources(ConsumerQuery.FindResources query, View view) {
         Keys.Text key = StreamTables.resourceKey(new ResourceName(query.kind(), query.account(), query.id()));
         List<PipeResource> found = new ArrayList<>();
         if (query.id().isEmpty()) {
@@ -97,10 +99,5 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
                                 .orElseThrow(),
                         row))
                 .toList());
-    }
-
-    @Override
-    public Reply listSchemas(ConsumerQuery.ListSchemas query, View view) {
-        return new ConsumerReply.Schemas(SchemaRules.all(view, query.account()));
     }
 }

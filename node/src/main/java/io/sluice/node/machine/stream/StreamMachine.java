@@ -26,31 +26,51 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Applies the commands of streams. */
-public final class StreamMachine implements KindRules, StreamCommand.Rules<ApplyContext, Reply> {
+public final class StreamMachine implements KindRules {
     private final StreamQueries queries = new StreamQueries();
 
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
-        return command instanceof StreamCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+        return command instanceof StreamCommand own ? Optional.of(run(own, context)) : Optional.empty();
     }
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof StreamQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+        return query instanceof StreamQuery own ? Optional.of(queries.answer(own, context)) : Optional.empty();
     }
 
-    @Override
-    public Reply define(StreamCommand.Define command, ApplyContext context) {
-        return DefinitionRules.define(command, context);
+    private Reply run(StreamCommand command, ApplyContext context) {
+        return switch (command) {
+            case StreamCommand.TrimDelivered trim -> ShardRules.trimDelivered(trim, context);
+            case StreamCommand.Seal seal -> ShardRules.seal(seal, context);
+            case StreamCommand.UploadAgain upload -> BlockRules.uploadAgain(upload, context);
+            case StreamCommand.UpdateBlocks update -> BlockRules.update(update, context);
+            case StreamCommand.Define define -> DefinitionRules.define(define, context);
+            case StreamCommand.ChangeRetention change -> DefinitionRules.changeRetention(change, context);
+            case StreamCommand.ChangeTags change -> changeTags(change, context);
+            case StreamCommand.Confirm confirm -> DefinitionRules.confirm(confirm, context);
+            case StreamCommand.Open open -> ShardRules.open(open, context);
+            case StreamCommand.Put put ->
+                put.upload() == 0 ? ShardRules.put(put, context) : UploadRules.complete(put, context);
+            case StreamCommand.Stage stage -> UploadRules.stage(stage, context);
+            case StreamCommand.Configure configure -> configure(configure, context);
+            case StreamCommand.Split split -> split(split, context);
+            case StreamCommand.Merge merge ->
+                DefinitionRules.reshard(merge.stream(), context, plan -> plan.merge(merge.lower(), merge.upper()));
+            case StreamCommand.Scale scale ->
+                DefinitionRules.reshard(scale.stream(), context, plan -> plan.scale(scale.shardCount()));
+            case StreamCommand.Spread spread -> DefinitionRules.spread(spread, context);
+            case StreamCommand.PlanObject plan -> TierRules.addGarbage(plan.plan(), context.tx());
+            case StreamCommand.CommitObject commit -> TierRules.commit(commit, context);
+            case StreamCommand.TrimTiered trim -> TierRules.trim(trim, context);
+            case StreamCommand.ForgetObjects forget -> TierRules.forget(forget, context.tx());
+            case StreamCommand.Register register -> ConsumerRules.register(register, context);
+            case StreamCommand.Deregister deregister -> ConsumerRules.deregister(deregister, context.tx());
+            case StreamCommand.Claim claim -> ShardStates.claim(claim, context);
+        };
     }
 
-    @Override
-    public Reply changeRetention(StreamCommand.ChangeRetention command, ApplyContext context) {
-        return DefinitionRules.changeRetention(command, context);
-    }
-
-    @Override
-    public Reply changeTags(StreamCommand.ChangeTags command, ApplyContext context) {
+    private Reply changeTags(StreamCommand.ChangeTags command, ApplyContext context) {
         if (command.consumer().startsWith(Pipe.GROUP_PREFIX)) {
             return PipeResourceRules.changeTags(command, context.tx());
         }
@@ -59,28 +79,7 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
                 : ConsumerRules.changeTags(command, context.tx());
     }
 
-    @Override
-    public Reply confirm(StreamCommand.Confirm command, ApplyContext context) {
-        return DefinitionRules.confirm(command, context);
-    }
-
-    @Override
-    public Reply open(StreamCommand.Open command, ApplyContext context) {
-        return ShardRules.open(command, context);
-    }
-
-    @Override
-    public Reply put(StreamCommand.Put command, ApplyContext context) {
-        return command.upload() == 0 ? ShardRules.put(command, context) : UploadRules.complete(command, context);
-    }
-
-    @Override
-    public Reply stage(StreamCommand.Stage command, ApplyContext context) {
-        return UploadRules.stage(command, context);
-    }
-
-    @Override
-    public Reply configure(StreamCommand.Configure command, ApplyContext context) {
+    private Reply configure(StreamCommand.Configure command, ApplyContext context) {
         if (command.consumer().startsWith(Pipe.GROUP_PREFIX)) {
             return PipeResourceRules.setPolicy(command, context.tx());
         }
@@ -89,80 +88,9 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
                 : ConsumerRules.setPolicy(command, context.tx());
     }
 
-    @Override
-    public Reply split(StreamCommand.Split command, ApplyContext context) {
+    private Reply split(StreamCommand.Split command, ApplyContext context) {
         return DefinitionRules.reshard(
                 command.stream(), context, plan -> plan.split(command.shard(), new BigInteger(command.hashKey())));
-    }
-
-    @Override
-    public Reply merge(StreamCommand.Merge command, ApplyContext context) {
-        return DefinitionRules.reshard(command.stream(), context, plan -> plan.merge(command.lower(), command.upper()));
-    }
-
-    @Override
-    public Reply scale(StreamCommand.Scale command, ApplyContext context) {
-        return DefinitionRules.reshard(command.stream(), context, plan -> plan.scale(command.shardCount()));
-    }
-
-    @Override
-    public Reply spread(StreamCommand.Spread command, ApplyContext context) {
-        return DefinitionRules.spread(command, context);
-    }
-
-    @Override
-    public Reply planObject(StreamCommand.PlanObject command, ApplyContext context) {
-        return TierRules.addGarbage(command.plan(), context.tx());
-    }
-
-    @Override
-    public Reply commitObject(StreamCommand.CommitObject command, ApplyContext context) {
-        return TierRules.commit(command, context);
-    }
-
-    @Override
-    public Reply updateBlocks(StreamCommand.UpdateBlocks command, ApplyContext context) {
-        return BlockRules.update(command, context);
-    }
-
-    @Override
-    public Reply uploadAgain(StreamCommand.UploadAgain command, ApplyContext context) {
-        return BlockRules.uploadAgain(command, context);
-    }
-
-    @Override
-    public Reply trimTiered(StreamCommand.TrimTiered command, ApplyContext context) {
-        return TierRules.trim(command, context);
-    }
-
-    @Override
-    public Reply trimDelivered(StreamCommand.TrimDelivered command, ApplyContext context) {
-        return ShardRules.trimDelivered(command, context);
-    }
-
-    @Override
-    public Reply seal(StreamCommand.Seal command, ApplyContext context) {
-        return ShardRules.seal(command, context);
-    }
-
-    @Override
-    public Reply forgetObjects(StreamCommand.ForgetObjects command, ApplyContext context) {
-        return TierRules.forget(command, context.tx());
-    }
-
-    @Override
-    public Reply register(StreamCommand.Register command, ApplyContext context) {
-        return ConsumerRules.register(command, context);
-    }
-
-    @Override
-    public Reply deregister(StreamCommand.Deregister command, ApplyContext context) {
-        return ConsumerRules.deregister(command, context.tx());
-    }
-
-    @Override
-    public Reply claim(StreamCommand.Claim command, ApplyContext context) {
-        return ShardStates.claim(command, context);
     }
 
     /** Each item is one stored record, with its {@link ShardLayout.Address} in place of a group. */

@@ -30,11 +30,30 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Answers the queries of streams. */
-final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
+final class StreamQueries {
     private static final int BLOCKS_AHEAD = 4;
 
-    @Override
-    public Reply describe(StreamQuery.Describe query, ReadContext context) {
+    Reply answer(StreamQuery query, ReadContext context) {
+        return switch (query) {
+            case StreamQuery.Blocks blocks -> BlockRules.page(blocks, context.view());
+            case StreamQuery.Describe describe -> describe(describe, context);
+            case StreamQuery.Seek seek -> seek(seek, context);
+            case StreamQuery.Read read -> read(read, context);
+            case StreamQuery.Statistics statistics -> statistics(statistics, context);
+            case StreamQuery.Consumers consumers ->
+                new StreamReply.Consumers(ConsumerRules.all(context.view(), consumers.stream()));
+            case StreamQuery.Inventory inventory -> inventory(inventory, context);
+            case StreamQuery.Inspect inspect -> inspect(inspect, context);
+            case StreamQuery.Delivered delivered -> delivered(delivered, context);
+            case StreamQuery.Lag lag -> lag(lag, context);
+            case StreamQuery.Watch watch -> watch(watch, context);
+            case StreamQuery.TierShards tier -> TierRules.shards(tier, context);
+            case StreamQuery.DueGarbage due -> TierRules.dueGarbage(due.after(), context);
+            case StreamQuery.Archived archived -> archived(archived, context);
+        };
+    }
+
+    private Reply describe(StreamQuery.Describe query, ReadContext context) {
         View view = context.view();
         return DefinitionRules.with(
                 view,
@@ -46,8 +65,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                         query.withShards() ? StoredEpochs.get(view, query.stream()) : Epochs.NONE));
     }
 
-    @Override
-    public Reply seek(StreamQuery.Seek query, ReadContext context) {
+    private Reply seek(StreamQuery.Seek query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             long number = query.millis() > context.nowMillis()
                     ? journal.next()
@@ -59,8 +77,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         });
     }
 
-    @Override
-    public Reply read(StreamQuery.Read query, ReadContext context) {
+    private Reply read(StreamQuery.Read query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             long horizonMillis = hosted.horizonMillis(context.nowMillis(), context.downtimes());
             ShardBlocks blocks = new ShardBlocks(context.view(), query.stream(), query.shard());
@@ -82,8 +99,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         });
     }
 
-    @Override
-    public Reply statistics(StreamQuery.Statistics query, ReadContext context) {
+    private Reply statistics(StreamQuery.Statistics query, ReadContext context) {
         List<JournalSummary> journals = new ArrayList<>();
         context.view().scan(StreamTables.HOSTED, Keys.OfResource.FIRST, Keys.OfResource.END, (key, hosted) -> {
             for (int shard : hosted.shards()) {
@@ -95,13 +111,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         return new StreamReply.Statistics(journals);
     }
 
-    @Override
-    public Reply consumers(StreamQuery.Consumers query, ReadContext context) {
-        return new StreamReply.Consumers(ConsumerRules.all(context.view(), query.stream()));
-    }
-
-    @Override
-    public Reply inventory(StreamQuery.Inventory query, ReadContext context) {
+    private Reply inventory(StreamQuery.Inventory query, ReadContext context) {
         int[] shards = {0};
         List<ResourceId> onDemand = new ArrayList<>();
         int[] streams = {0};
@@ -125,8 +135,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         return new StreamReply.Inventory(shards[0], onDemand, resumeAfter[0]);
     }
 
-    @Override
-    public Reply inspect(StreamQuery.Inspect query, ReadContext context) {
+    private Reply inspect(StreamQuery.Inspect query, ReadContext context) {
         return withShard(
                 query.stream(),
                 query.shard(),
@@ -138,8 +147,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                                 .toList()));
     }
 
-    @Override
-    public Reply delivered(StreamQuery.Delivered query, ReadContext context) {
+    private Reply delivered(StreamQuery.Delivered query, ReadContext context) {
         return new StreamReply.Delivered(query.cursors().stream()
                 .map(cursor -> context.view()
                         .get(
@@ -150,8 +158,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                 .toList());
     }
 
-    @Override
-    public Reply watch(StreamQuery.Watch query, ReadContext context) {
+    private Reply watch(StreamQuery.Watch query, ReadContext context) {
         return new StreamReply.ReadableShards(query.positions().stream()
                 .filter(position -> !isAtOpenEnd(query.stream(), position, context))
                 .map(ShardPosition::shard)
@@ -168,8 +175,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                         .isClosed(position.shard());
     }
 
-    @Override
-    public Reply lag(StreamQuery.Lag query, ReadContext context) {
+    private Reply lag(StreamQuery.Lag query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             Optional<TierBlock> tiered = new ShardBlocks(context.view(), query.stream(), query.shard())
                     .find(query.from(), hosted.horizonMillis(context.nowMillis(), context.downtimes()), journal);
@@ -192,18 +198,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         });
     }
 
-    @Override
-    public Reply tierShards(StreamQuery.TierShards query, ReadContext context) {
-        return TierRules.shards(query, context);
-    }
-
-    @Override
-    public Reply dueGarbage(StreamQuery.DueGarbage query, ReadContext context) {
-        return TierRules.dueGarbage(query.after(), context);
-    }
-
-    @Override
-    public Reply archived(StreamQuery.Archived query, ReadContext context) {
+    private Reply archived(StreamQuery.Archived query, ReadContext context) {
         return new StreamReply.Archived(
                 ShardArchive.read(context.view(), query.stream(), query.from(), query.countMax()));
     }
@@ -213,10 +208,5 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         return ShardArchive.hostedWith(context.view(), stream, shard)
                 .map(hosted -> rule.apply(hosted, new Journal(context.view(), stream, shard)))
                 .orElse(new Reply.Rejected(RejectionCode.RESOURCE_MISSING));
-    }
-
-    @Override
-    public Reply blocks(StreamQuery.Blocks query, ReadContext context) {
-        return BlockRules.page(query, context.view());
     }
 }

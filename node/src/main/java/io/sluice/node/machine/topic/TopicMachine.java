@@ -26,21 +26,43 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Applies the commands of topics. */
-public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyContext, Reply> {
+public final class TopicMachine implements KindRules {
     private final TopicQueries queries = new TopicQueries();
 
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
-        return command instanceof TopicCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+        return command instanceof TopicCommand own ? Optional.of(run(own, context)) : Optional.empty();
     }
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof TopicQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+        return query instanceof TopicQuery own ? Optional.of(queries.answer(own, context)) : Optional.empty();
     }
 
-    @Override
-    public Reply create(TopicCommand.Create command, ApplyContext context) {
+    private Reply run(TopicCommand command, ApplyContext context) {
+        return switch (command) {
+            case TopicCommand.FailReplay fail -> failReplay(fail, context);
+            case TopicCommand.Create create -> create(create, context);
+            case TopicCommand.Configure configure -> configure(configure, context);
+            case TopicCommand.ChangeTags change -> changeTags(change, context);
+            case TopicCommand.Subscribe subscribe -> subscribe(subscribe, context);
+            case TopicCommand.ConfigureSubscription configure -> configureSubscription(configure, context);
+            case TopicCommand.Unsubscribe unsubscribe -> unsubscribe(unsubscribe, context);
+            case TopicCommand.Publish publish -> publish(publish, context);
+            case TopicCommand.Advance advance -> advance(advance, context);
+            case TopicCommand.ReplacePolicy replace -> replacePolicy(replace, context);
+            case TopicCommand.ConfirmSubscription confirm -> confirmSubscription(confirm, context);
+            case TopicCommand.Deactivate deactivate -> deactivate(deactivate, context);
+            case TopicCommand.Enqueue enqueue -> enqueue(enqueue, context);
+            case TopicCommand.SendDirect send -> sendDirect(send, context);
+            case TopicCommand.ReportAttempts report -> reportAttempts(report, context);
+            case TopicCommand.Redeliver redeliver -> redeliver(redeliver, context);
+            case TopicCommand.AdvanceReplay advance -> advanceReplay(advance, context);
+            case TopicCommand.ChangeEntries change -> changeEntries(change, context);
+        };
+    }
+
+    private Reply create(TopicCommand.Create command, ApplyContext context) {
         Tx tx = context.tx();
         Keys.OfResource key = new Keys.OfResource(command.topic());
         TopicSettings given = command.settings();
@@ -64,8 +86,7 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         });
     }
 
-    @Override
-    public Reply configure(TopicCommand.Configure command, ApplyContext context) {
+    private Reply configure(TopicCommand.Configure command, ApplyContext context) {
         return StoredTopic.with(context.tx(), command.topic(), topic -> {
             TopicSettings before = topic.settings();
             TopicSettings after = before.with(NamedValues.with(before.attributes(), command.name(), command.value()));
@@ -88,8 +109,7 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         });
     }
 
-    @Override
-    public Reply changeTags(TopicCommand.ChangeTags command, ApplyContext context) {
+    private Reply changeTags(TopicCommand.ChangeTags command, ApplyContext context) {
         return StoredTopic.with(context.tx(), command.topic(), topic -> {
             var tags = NamedValues.changeTags(topic.row().tags(), command.added(), command.removed());
             tags.ifPresent(changed -> topic.save(context.tx(), new TopicRow(topic.settings(), changed)));
@@ -97,28 +117,24 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         });
     }
 
-    @Override
-    public Reply subscribe(TopicCommand.Subscribe command, ApplyContext context) {
+    private Reply subscribe(TopicCommand.Subscribe command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).subscribe(command));
     }
 
-    @Override
-    public Reply configureSubscription(TopicCommand.ConfigureSubscription command, ApplyContext context) {
+    private Reply configureSubscription(TopicCommand.ConfigureSubscription command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).configure(command));
     }
 
-    @Override
-    public Reply unsubscribe(TopicCommand.Unsubscribe command, ApplyContext context) {
+    private Reply unsubscribe(TopicCommand.Unsubscribe command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(),
                 command.topic(),
                 topic -> new SubscriptionRules(topic, context).unsubscribe(command.subscription()));
     }
 
-    @Override
-    public Reply replacePolicy(TopicCommand.ReplacePolicy command, ApplyContext context) {
+    private Reply replacePolicy(TopicCommand.ReplacePolicy command, ApplyContext context) {
         return StoredTopic.with(context.tx(), command.topic(), topic -> {
             if (!topic.settings().attribute(TopicSettings.POLICY).equals(command.expected())) {
                 return new Reply.Rejected(RejectionCode.POLICY_CHANGED);
@@ -131,40 +147,34 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         });
     }
 
-    @Override
-    public Reply confirmSubscription(TopicCommand.ConfirmSubscription command, ApplyContext context) {
+    private Reply confirmSubscription(TopicCommand.ConfirmSubscription command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).confirm(command));
     }
 
-    @Override
-    public Reply deactivate(TopicCommand.Deactivate command, ApplyContext context) {
+    private Reply deactivate(TopicCommand.Deactivate command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(),
                 command.topic(),
                 topic -> new SubscriptionRules(topic, context).deactivate(command.subscription()));
     }
 
-    @Override
-    public Reply advanceReplay(TopicCommand.AdvanceReplay command, ApplyContext context) {
+    private Reply advanceReplay(TopicCommand.AdvanceReplay command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).advanceReplay(command));
     }
 
-    @Override
-    public Reply failReplay(TopicCommand.FailReplay command, ApplyContext context) {
+    private Reply failReplay(TopicCommand.FailReplay command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).failReplay(command));
     }
 
-    @Override
-    public Reply sendDirect(TopicCommand.SendDirect command, ApplyContext context) {
+    private Reply sendDirect(TopicCommand.SendDirect command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new OutboundRules(topic, context).sendDirect(command));
     }
 
-    @Override
-    public Reply redeliver(TopicCommand.Redeliver command, ApplyContext context) {
+    private Reply redeliver(TopicCommand.Redeliver command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(),
                 command.topic(),
@@ -174,21 +184,18 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
                         .orElse(StoredTopic.NO_SUBSCRIPTION));
     }
 
-    @Override
-    public Reply changeEntries(TopicCommand.ChangeEntries command, ApplyContext context) {
+    private Reply changeEntries(TopicCommand.ChangeEntries command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> AccountEntries.change(topic, command, context.tx()));
     }
 
-    @Override
-    public Reply enqueue(TopicCommand.Enqueue command, ApplyContext context) {
+    private Reply enqueue(TopicCommand.Enqueue command, ApplyContext context) {
         return new TabletReply.Accepted(StoredTopic.find(context.tx(), command.topic())
                 .map(topic -> new OutboundRules(topic, context).enqueue(command))
                 .orElse(List.of()));
     }
 
-    @Override
-    public Reply reportAttempts(TopicCommand.ReportAttempts command, ApplyContext context) {
+    private Reply reportAttempts(TopicCommand.ReportAttempts command, ApplyContext context) {
         StoredTopic.find(context.tx(), command.topic()).ifPresent(topic -> {
             command.reports().forEach(new OutboundRules(topic, context)::report);
             if (topic.state().deleted()) {
@@ -198,14 +205,12 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply publish(TopicCommand.Publish command, ApplyContext context) {
+    private Reply publish(TopicCommand.Publish command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new PublishRules(topic, context).publish(command));
     }
 
-    @Override
-    public Reply advance(TopicCommand.Advance command, ApplyContext context) {
+    private Reply advance(TopicCommand.Advance command, ApplyContext context) {
         Tx tx = context.tx();
         StoredTopic.find(tx, command.topic()).ifPresent(topic -> {
             command.progress()

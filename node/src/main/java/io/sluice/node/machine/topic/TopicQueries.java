@@ -18,13 +18,30 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Answers the queries of topics. */
-final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
+final class TopicQueries {
 
     /** A page of former versions ends with the one that reaches this size. */
     private static final int VERSIONS_BYTES_MAX = 2 << 20;
 
-    @Override
-    public Reply describe(TopicQuery.Describe query, ReadContext context) {
+    Reply answer(TopicQuery query, ReadContext context) {
+        return switch (query) {
+            case TopicQuery.Describe describe -> describe(describe, context);
+            case TopicQuery.GetSubscription get -> getSubscription(get, context);
+            case TopicQuery.FindSubscription find -> findSubscription(find, context);
+            case TopicQuery.ListSubscriptions list -> listSubscriptions(list, context);
+            case TopicQuery.Undelivered undelivered -> undelivered(undelivered, context);
+            case TopicQuery.Routes routes -> routes(routes, context);
+            case TopicQuery.FormerVersions former -> formerVersions(former, context);
+            case TopicQuery.Statistics statistics -> statistics(statistics, context);
+            case TopicQuery.Archived archived -> archived(archived, context);
+            case TopicQuery.DueDeliveries due -> dueDeliveries(due, context);
+            case TopicQuery.ListAttempts list -> listAttempts(list, context);
+            case TopicQuery.GetEntries get -> getEntries(get, context);
+            case TopicQuery.ListEntries list -> listEntries(list, context);
+        };
+    }
+
+    private Reply describe(TopicQuery.Describe query, ReadContext context) {
         return StoredTopic.with(
                 context.view(),
                 query.topic(),
@@ -42,8 +59,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                                                 topic.settings().archiveMillis()))));
     }
 
-    @Override
-    public Reply getSubscription(TopicQuery.GetSubscription query, ReadContext context) {
+    private Reply getSubscription(TopicQuery.GetSubscription query, ReadContext context) {
         View view = context.view();
         return StoredTopic.with(
                 view,
@@ -53,8 +69,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         .orElse(StoredTopic.NO_SUBSCRIPTION));
     }
 
-    @Override
-    public Reply findSubscription(TopicQuery.FindSubscription query, ReadContext context) {
+    private Reply findSubscription(TopicQuery.FindSubscription query, ReadContext context) {
         View view = context.view();
         return StoredTopic.with(
                 view,
@@ -68,8 +83,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         false));
     }
 
-    @Override
-    public Reply listSubscriptions(TopicQuery.ListSubscriptions query, ReadContext context) {
+    private Reply listSubscriptions(TopicQuery.ListSubscriptions query, ReadContext context) {
         return StoredTopic.with(context.view(), query.topic(), topic -> {
             List<SubscriptionVersion> found = new ArrayList<>();
             context.view().scan(TopicTables.SUBSCRIPTIONS, topic.key(query.after() + 1), topic.key(-1L), (key, row) -> {
@@ -82,8 +96,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         });
     }
 
-    @Override
-    public Reply undelivered(TopicQuery.Undelivered query, ReadContext context) {
+    private Reply undelivered(TopicQuery.Undelivered query, ReadContext context) {
         return StoredTopic.find(context.view(), query.topic())
                 .<Reply>map(topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
@@ -94,8 +107,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 .orElse(StoredTopic.MISSING);
     }
 
-    @Override
-    public Reply routes(TopicQuery.Routes query, ReadContext context) {
+    private Reply routes(TopicQuery.Routes query, ReadContext context) {
         return StoredTopic.find(context.view(), query.topic())
                 .map(topic -> routesOf(topic, context.view()))
                 .orElse(StoredTopic.MISSING);
@@ -112,8 +124,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         .filter(progress -> progress.next() > topic.journal().first()));
     }
 
-    @Override
-    public Reply formerVersions(TopicQuery.FormerVersions query, ReadContext context) {
+    private Reply formerVersions(TopicQuery.FormerVersions query, ReadContext context) {
         List<SubscriptionVersion> versions = new ArrayList<>();
         long[] bytes = {0};
         boolean[] full = {false};
@@ -131,8 +142,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         return new TopicReply.Subscriptions(versions, full[0]);
     }
 
-    @Override
-    public Reply statistics(TopicQuery.Statistics query, ReadContext context) {
+    private Reply statistics(TopicQuery.Statistics query, ReadContext context) {
         List<JournalSummary> journals = new ArrayList<>();
         long[] outbound = {0};
         StoredTopic.scan(context.view(), topic -> {
@@ -152,8 +162,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 .toList();
     }
 
-    @Override
-    public Reply archived(TopicQuery.Archived query, ReadContext context) {
+    private Reply archived(TopicQuery.Archived query, ReadContext context) {
         return StoredTopic.with(
                 context.view(),
                 query.topic(),
@@ -166,22 +175,19 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         false));
     }
 
-    @Override
-    public Reply dueDeliveries(TopicQuery.DueDeliveries query, ReadContext context) {
+    private Reply dueDeliveries(TopicQuery.DueDeliveries query, ReadContext context) {
         return backlog(query.topic(), query.subscription(), context.view())
                 .map(backlog -> backlog.due(query, context.nowMillis()))
                 .orElse(StoredTopic.NO_SUBSCRIPTION);
     }
 
-    @Override
-    public Reply listAttempts(TopicQuery.ListAttempts query, ReadContext context) {
+    private Reply listAttempts(TopicQuery.ListAttempts query, ReadContext context) {
         return backlog(query.topic(), query.subscription(), context.view())
                 .map(backlog -> backlog.attempts(query.after()))
                 .orElse(StoredTopic.NO_SUBSCRIPTION);
     }
 
-    @Override
-    public Reply getEntries(TopicQuery.GetEntries query, ReadContext context) {
+    private Reply getEntries(TopicQuery.GetEntries query, ReadContext context) {
         return StoredTopic.with(
                 context.view(),
                 query.topic(),
@@ -192,8 +198,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         false));
     }
 
-    @Override
-    public Reply listEntries(TopicQuery.ListEntries query, ReadContext context) {
+    private Reply listEntries(TopicQuery.ListEntries query, ReadContext context) {
         return StoredTopic.with(
                 context.view(), query.topic(), topic -> AccountEntries.list(topic, query, context.view()));
     }

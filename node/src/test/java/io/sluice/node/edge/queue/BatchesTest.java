@@ -2,7 +2,6 @@ package io.sluice.node.edge.queue;
 
 import static io.sluice.node.edge.queue.QueueApi.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
 import io.sluice.api.v1.BatchResultErrorEntry;
@@ -17,11 +16,9 @@ import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageBatchResultEntry;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.model.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,10 +106,7 @@ final class BatchesTest {
     @Test
     void tellsOfLargeBatches() {
         assertThat(send(List.of(entry("a", "x"))).getMaxEntries()).isEqualTo(100);
-
-        
     }
-
 
     @Test
     void refusesBatchesThatCannotBe() {

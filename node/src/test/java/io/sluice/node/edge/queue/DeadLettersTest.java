@@ -141,12 +141,10 @@ final class DeadLettersTest {
         api.create("old");
         var unused = api.router
                 .queue("old")
-                .configure(
-                        new QueueCommand.Configure(
-                                api.router.placed("old").resource(),
-                                new TreeMap<>(Map.of("RedrivePolicy", stored)),
-                                Optional.of(redriveTo("dead", 3))),
-                        "");
+                .run(new QueueCommand.Configure(
+                        api.router.placed("old").resource(),
+                        new TreeMap<>(Map.of("RedrivePolicy", stored)),
+                        Optional.of(redriveTo("dead", 3))));
 
         assertThat(attributes("old")).containsEntry("RedrivePolicy", policy("dead", 3));
         for (Object same : new Object[] {3, "\"3\""}) {

@@ -33,7 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A queue in memory whose time stands still: what is leased stays so until it is settled. */
-public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
+public final class FakeQueue {
     static final long NOW_MILLIS = 1_700_000_000_123L;
 
     private final String name;
@@ -102,8 +102,29 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return messages.values().stream().filter(stored -> !stored.leased).count();
     }
 
-    @Override
-    public Reply create(QueueCommand.Create command, Object context) {
+    public Reply run(QueueCommand command) {
+        return switch (command) {
+            case QueueCommand.ReportUnreadable _ -> Reply.Done.DONE;
+            case QueueCommand.Create create -> create(create);
+            case QueueCommand.Configure configure -> configure(configure);
+            case QueueCommand.Send send -> send(send);
+            case QueueCommand.Receive receive -> receive(receive);
+            case QueueCommand.Delete delete -> delete(delete);
+            case QueueCommand.ChangeVisibility change -> changeVisibility(change);
+            case QueueCommand.Purge _ -> purge();
+            case QueueCommand.StartMove start -> startMove(start);
+            case QueueCommand.MoveSelected _ -> Reply.Done.DONE;
+            case QueueCommand.ContinueMove _ -> continueMove();
+            case QueueCommand.CancelMove cancel -> cancelMove(cancel);
+            case QueueCommand.ChangeGroups change -> changeGroups(change);
+            case QueueCommand.SetDelivery set -> setDelivery(set);
+            case QueueCommand.Tag tag -> tag(tag);
+            case QueueCommand.Untag untag -> untag(untag);
+            case QueueCommand.ReplacePolicy replace -> replacePolicy(replace);
+        };
+    }
+
+    private Reply create(QueueCommand.Create command) {
         for (Map.Entry<String, String> given : command.attributes().entrySet()) {
             if (!given.getValue().equals(attributes.get(given.getKey()))) {
                 return new Reply.Rejected(RejectionCode.ATTRIBUTES_DIFFER, given.getKey());
@@ -112,8 +133,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new Reply.Done();
     }
 
-    @Override
-    public Reply configure(QueueCommand.Configure command, Object context) {
+    private Reply configure(QueueCommand.Configure command) {
         if (command.attributes().containsKey("RedrivePolicy")) {
             redrive = command.redrive();
         }
@@ -127,8 +147,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new Reply.Done();
     }
 
-    @Override
-    public Reply send(QueueCommand.Send command, Object context) {
+    private Reply send(QueueCommand.Send command) {
         sends.add(command);
         long sizeMax = Long.parseLong(attributes.getOrDefault("MaximumMessageSize", "1048576"));
         List<Reply> replies = new ArrayList<>();
@@ -154,8 +173,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new QueueReply.Sent(replies);
     }
 
-    @Override
-    public Reply receive(QueueCommand.Receive command, Object context) {
+    private Reply receive(QueueCommand.Receive command) {
         String limit = attributes.get("InFlightLimit");
         if (limit != null
                 && messages.values().stream().filter(one -> one.leased).count() >= Long.parseLong(limit)) {
@@ -175,8 +193,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new QueueReply.Received(received);
     }
 
-    @Override
-    public Reply delete(QueueCommand.Delete command, Object context) {
+    private Reply delete(QueueCommand.Delete command) {
         List<Reply> replies = new ArrayList<>();
         for (Receipt receipt : command.receipts()) {
             if (isFifo() && isVisible(receipt)) {
@@ -189,8 +206,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new QueueReply.Settled(replies);
     }
 
-    @Override
-    public Reply changeVisibility(QueueCommand.ChangeVisibility command, Object context) {
+    private Reply changeVisibility(QueueCommand.ChangeVisibility command) {
         List<Reply> replies = new ArrayList<>();
         for (QueueCommand.VisibilityChange hiding : command.changes()) {
             Stored stored = messages.get(hiding.receipt().sequence());
@@ -208,22 +224,19 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new QueueReply.Settled(replies);
     }
 
-    @Override
-    public Reply tag(QueueCommand.Tag command, Object context) {
+    private Reply tag(QueueCommand.Tag command) {
         tags.putAll(command.tags());
         return new Reply.Done();
     }
 
-    @Override
-    public Reply untag(QueueCommand.Untag command, Object context) {
+    private Reply untag(QueueCommand.Untag command) {
         for (String key : command.keys()) {
             tags.remove(key);
         }
         return new Reply.Done();
     }
 
-    @Override
-    public Reply replacePolicy(QueueCommand.ReplacePolicy command, Object context) {
+    private Reply replacePolicy(QueueCommand.ReplacePolicy command) {
         if (rivals > 0) {
             rivals--;
             return new Reply.Rejected(RejectionCode.POLICY_CHANGED, "");
@@ -249,8 +262,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new Reply.Tags(tags);
     }
 
-    @Override
-    public Reply purge(QueueCommand.Purge command, Object context) {
+    private Reply purge() {
         if (purged) {
             return new Reply.Rejected(RejectionCode.PURGE_IN_PROGRESS, name);
         }
@@ -259,8 +271,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new Reply.Done();
     }
 
-    @Override
-    public Reply startMove(QueueCommand.StartMove command, Object context) {
+    private Reply startMove(QueueCommand.StartMove command) {
         command.picks().ifPresent(picks::add);
         if (moves.stream().anyMatch(move -> move.state().isUnderWay())) {
             return new Reply.Rejected(RejectionCode.MOVE_UNDER_WAY, "");
@@ -292,18 +303,11 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new QueueReply.MoveStarted(number);
     }
 
-    @Override
-    public Reply moveSelected(QueueCommand.MoveSelected command, Object context) {
-        return Reply.Done.DONE;
-    }
-
-    @Override
-    public Reply continueMove(QueueCommand.ContinueMove command, Object unused) {
+    private Reply continueMove() {
         throw new AssertionError("only a leader continues moves");
     }
 
-    @Override
-    public Reply cancelMove(QueueCommand.CancelMove command, Object context) {
+    private Reply cancelMove(QueueCommand.CancelMove command) {
         for (MoveEntry move : moves) {
             if (move.number() == command.number() && move.state() == MoveState.RUNNING) {
                 end(MoveState.CANCELLED, "");
@@ -313,8 +317,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return new Reply.Rejected(RejectionCode.MOVE_MISSING, "");
     }
 
-    @Override
-    public Reply setDelivery(QueueCommand.SetDelivery command, Object context) {
+    private Reply setDelivery(QueueCommand.SetDelivery command) {
         delivery = new DeliverySettings(
                 command.paused().map(paused -> paused ? NOW_MILLIS : 0L).orElse(delivery.pausedMillis()),
                 command.limits().orElse(delivery.limits()),
@@ -331,8 +334,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                 delivery, reason, reason == ThrottleReason.RATE ? NOW_MILLIS + 1_000 : 0);
     }
 
-    @Override
-    public Reply changeGroups(QueueCommand.ChangeGroups command, Object context) {
+    private Reply changeGroups(QueueCommand.ChangeGroups command) {
         return switch (groupAnswer) {
             case "" ->
                 new QueueReply.GroupChanged(
@@ -409,10 +411,5 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     /** What is received from now on came from elsewhere. */
     void arriveFrom(MessageOrigin other) {
         origin = Optional.of(other);
-    }
-
-    @Override
-    public Reply reportUnreadable(QueueCommand.ReportUnreadable command, Object context) {
-        return Reply.Done.DONE;
     }
 }

@@ -203,7 +203,7 @@ public final class FakeRouter implements Router {
         for (Poll poll : List.copyOf(polls)) {
             FakeQueue queue = queues.get(poll.command().queue());
             if (!poll.reply().isDone() && queue != null && queue.visible() > 0) {
-                Reply reply = poll.command().accept(queue, this);
+                Reply reply = queue.run(poll.command());
                 kept.put(poll.id(), reply);
                 poll.reply().complete(reply);
             }
@@ -235,7 +235,7 @@ public final class FakeRouter implements Router {
             return new Reply.Done();
         }
         FakeQueue queue = queues.get(command.queue());
-        return queue == null ? missing() : command.accept(queue, this);
+        return queue == null ? missing() : queue.run(command);
     }
 
     private Reply catalog(CatalogCommand command) {

@@ -35,15 +35,23 @@ import java.util.TreeSet;
  * The rules of schedules. The entry that processes a due time sends the message and also advances or ends the schedule,
  * so each due time sends once, however often and by whomever the run is proposed.
  */
-public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, Reply> {
+public final class ScheduleRules {
     /** What the duplicate of a scheduled message is told. No message has this sequence. */
     private static final long NO_SEQUENCE = 0;
 
     /** How often the leader tries runs that wait for room in their queue. */
     private static final long ROOM_CHECK_MILLIS = 1_000;
 
-    @Override
-    public Reply schedule(ScheduleCommand.Schedule command, ApplyContext context) {
+    public Reply apply(ScheduleCommand command, ApplyContext context) {
+        return switch (command) {
+            case ScheduleCommand.Schedule schedule -> schedule(schedule, context);
+            case ScheduleCommand.Cancel cancel -> cancel(cancel, context);
+            case ScheduleCommand.Reschedule reschedule -> reschedule(reschedule, context);
+            case ScheduleCommand.Run run -> run(run, context);
+        };
+    }
+
+    private Reply schedule(ScheduleCommand.Schedule command, ApplyContext context) {
         Optional<QueueLedger> ledger = QueueLedger.of(context, command.queue());
         if (ledger.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
@@ -143,8 +151,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         return dueMillis > context.nowMillis() + Limits.SCHEDULE_AHEAD_MILLIS_MAX;
     }
 
-    @Override
-    public Reply cancel(ScheduleCommand.Cancel command, ApplyContext context) {
+    private Reply cancel(ScheduleCommand.Cancel command, ApplyContext context) {
         if (QueueLedger.of(context, command.queue()).isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
         }
@@ -158,8 +165,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    @Override
-    public Reply reschedule(ScheduleCommand.Reschedule command, ApplyContext context) {
+    private Reply reschedule(ScheduleCommand.Reschedule command, ApplyContext context) {
         if (QueueLedger.of(context, command.queue()).isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
         }
@@ -179,8 +185,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         return new QueueReply.Scheduled(command.id(), command.dueMillis());
     }
 
-    @Override
-    public Reply run(ScheduleCommand.Run command, ApplyContext context) {
+    private Reply run(ScheduleCommand.Run command, ApplyContext context) {
         Optional<QueueLedger> ledger = QueueLedger.of(context, command.queue());
         if (ledger.isEmpty()) {
             // The leader asks because it missed the deletion of the queue.

@@ -10,18 +10,16 @@ import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.node.command.QueueCommand.ChangeVisibility;
 import io.sluice.node.edge.queue.QueueApi;
 import io.sluice.node.edge.queue.TestConsumer;
-import io.sluice.node.model.Format;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class UnseenMessagesTest {
     @AutoClose
     private final QueueApi api = new QueueApi();
 
-    @Test void aReleaseOfUnseenMessagesIsNotCounted() {
+    @Test
+    void aReleaseOfUnseenMessagesIsNotCounted() {
         TestConsumer consumer = consumerOfOneMessage();
         String receipt = consumer.awaitMessages(1).get(0).getReceiptHandle();
 
