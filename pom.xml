@@ -23,6 +23,7 @@
     <module>proto/internal</module>
     <module>proto/codegen</module>
     <module>client/object-store</module>
+    <module>client/text</module>
     <module>node</module>
     <module>client</module>
     <module>client/cli</module>
@@ -50,6 +51,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <commons-text.version>1.15.0</commons-text.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -232,6 +234,11 @@
       </dependency>
       <dependency>
         <groupId>io.sluice</groupId>
+        <artifactId>sluice-text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sluice</groupId>
         <artifactId>sluice-codegen</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -310,6 +317,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-core</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -5,13 +5,14 @@ import (
 	"cmp"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"os"
 	"regexp"
 	"strings"
 	"time"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
@@ -45,7 +46,7 @@ func (s Settings) addresses() ([]string, error) {
 }
 
 func (s Settings) headers() (func() []string, error) {
-	key := strings.TrimSpace(cmp.Or(s.Credentials, os.Getenv("SLUICE_CREDENTIALS")))
+	key, source := strings.TrimSpace(cmp.Or(s.Credentials, os.Getenv("SLUICE_CREDENTIALS"))), ""
 	if key == "" {
 		file := os.Getenv("SLUICE_CREDENTIALS_FILE")
 		if file == "" {
@@ -55,10 +56,10 @@ func (s Settings) headers() (func() []string, error) {
 		if err != nil {
 			return nil, err
 		}
-		key = string(content)
+		key, source = string(content), file+": "
 	}
 	if !regexp.MustCompile(`^[!-~]+:[!-~]+$`).MatchString(key) {
-		return nil, errors.New("credentials are written ID:SECRET")
+		return nil, fmt.Errorf("%scredentials are written ID:SECRET", source)
 	}
 	headers := []string{"authorization", "Bearer " + key}
 	return func() []string { return headers }, nil
@@ -91,8 +92,11 @@ func (s Settings) transport() (credentials.TransportCredentials, error) {
 	return credentials.NewTLS(config), nil
 }
 
-// readText reads ASCII, also if it was saved as UTF-16 or with a byte-order mark.
+// readText honours a byte-order mark. Callers accept only ASCII, but PEM allows any bytes around its blocks.
 func readText(file string) ([]byte, error) {
 	content, err := os.ReadFile(file)
-	return bytes.TrimSpace(bytes.TrimLeft(bytes.ReplaceAll(content, []byte{0}, nil), "\uFEFF\uFFFD")), err
+	if err == nil {
+		content, _, err = transform.Bytes(unicode.BOMOverride(unicode.UTF8.NewDecoder()), content)
+	}
+	return bytes.TrimSpace(content), err
 }

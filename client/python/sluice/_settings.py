@@ -1,3 +1,4 @@
+import json
 import os
 import re
 from collections.abc import Callable, Sequence
@@ -30,9 +31,10 @@ def _variable(name: str, default: str = "") -> str:
     return os.environ.get(f"SLUICE_{name}") or default
 
 
-def _read(file: str) -> bytes:
-    """The ASCII text of a file, also if it was saved as UTF-16 or with a byte-order mark."""
-    return Path(file).read_bytes().replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff").strip()
+def _read(file: str) -> str:
+    """Honours a byte-order mark. Callers accept only ASCII, but PEM allows any bytes around its blocks."""
+    content = Path(file).read_bytes()
+    return content.decode(json.detect_encoding(content), "replace").strip()
 
 
 @dataclass(frozen=True)
@@ -63,13 +65,14 @@ class Settings:
     def headers(self) -> tuple[tuple[str, str], ...]:
         if not self.credentials and not self.credentials_file:
             return self._token_headers() if self.token_file else ()
-        key = self.credentials.strip() or _read(self.credentials_file).decode("latin-1")
+        key = self.credentials.strip() or _read(self.credentials_file)
         if not re.fullmatch(r"[!-~]+:[!-~]+", key):
-            raise ValueError("credentials are written ID:SECRET")
+            source = "" if self.credentials.strip() else f"{self.credentials_file}: "
+            raise ValueError(f"{source}credentials are written ID:SECRET")
         return (("authorization", f"Bearer {key}"),)
 
     def _token_headers(self) -> tuple[tuple[str, str], ...]:
-        token = _read(self.token_file).decode("latin-1")
+        token = _read(self.token_file)
         if not re.fullmatch(r"[\w-]+\.[\w-]+\.[\w-]+", token, re.ASCII):
             raise ValueError(f"{self.token_file} does not hold a JWT")
         return (("authorization", f"Bearer {token}"), ("sluice-role", self.role))
@@ -93,9 +96,9 @@ class Settings:
             raise ValueError("tls_cert and tls_key go together")
         files = ("" if self.tls_ca == "system" else self.tls_ca, self.tls_key, self.tls_cert)
         for file in filter(None, files):
-            if b"-----BEGIN " not in _read(file):
+            if "-----BEGIN " not in _read(file):
                 raise ValueError(f"{file} is not PEM")
-        pems = [_read(file) + b"\n" if file else None for file in files]
+        pems = [f"{_read(file)}\n".encode() if file else None for file in files]
         options = list((_CHANNEL_OPTIONS | dict(self.channel_options)).items())
 
         def connect(address: str) -> grpc.Channel:

@@ -36,9 +36,11 @@ export function addressesOf(settings: Settings): string[] {
 export function headersOf(settings: Settings): () => Metadata {
   const headers = new Metadata();
   const file = env.SLUICE_CREDENTIALS_FILE;
-  const key = (settings.credentials || env.SLUICE_CREDENTIALS || (file ? readText(file) : undefined))?.trim();
+  const given = settings.credentials || env.SLUICE_CREDENTIALS;
+  const key = (given || (file ? readText(file) : undefined))?.trim();
   if (key !== undefined) {
-    if (!/^[!-~]+:[!-~]+$/.test(key)) throw new TypeError('credentials are written ID:SECRET');
+    if (!/^[!-~]+:[!-~]+$/.test(key))
+      throw new TypeError(`${given ? '' : `${file}: `}credentials are written ID:SECRET`);
     headers.set('authorization', `Bearer ${key}`);
   }
   const tokenFile = settings.tokenFile || env.SLUICE_TOKEN_FILE;
@@ -85,5 +87,10 @@ function readPem(file: string): Buffer {
   return Buffer.from(text);
 }
 
-/** Reads ASCII, also if it was saved as UTF-16 or with a byte-order mark. */
-const readText = (file: string) => readFileSync(file, 'latin1').replace(/^[\xef\xbb\xbf\xfe\xff]+|\0/g, '');
+const ENCODING_BY_FIRST_BYTE: Record<string, string> = { fe: 'utf-16be', ff: 'utf-16le' };
+
+/** Honours a byte-order mark. Callers accept only ASCII, but PEM allows any bytes around its blocks. */
+function readText(file: string): string {
+  const content = readFileSync(file);
+  return new TextDecoder(ENCODING_BY_FIRST_BYTE[content.toString('hex', 0, 1)]).decode(content);
+}

@@ -1,15 +1,28 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempDisposableSync, readFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { ServerCredentials } from '@grpc/grpc-js';
-import { transportOf } from '../dist/settings.js';
+import { headersOf, transportOf } from '../dist/settings.js';
 import { startFake } from './fake-node.mjs';
 
 test('the authority system asks for TLS, and names no file', () => {
   assert.ok(transportOf({ tls: { ca: 'system' } })()._isSecure());
+});
+
+test('a file is read by its byte-order mark', (test) => {
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'sluice-'));
+  test.after(() => folder.remove());
+  const tokenFile = join(folder.path, 'token');
+  const saved = (encoding) => Buffer.from('\ufeffa.b.c\r\n', encoding);
+  for (const content of [saved('utf8'), saved('utf16le'), saved('utf16le').swap16()]) {
+    writeFileSync(tokenFile, content);
+    assert.deepEqual(headersOf({ tokenFile })().get('authorization'), ['Bearer a.b.c']);
+  }
+  writeFileSync(tokenFile, 'a.b.\xfcc', 'latin1');
+  assert.throws(() => headersOf({ tokenFile }), /token does not hold a JWT/);
 });
 
 async function sendToNodeWithCertificate(test, names, timeoutMs) {

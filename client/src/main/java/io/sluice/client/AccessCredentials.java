@@ -1,6 +1,6 @@
 package io.sluice.client;
 
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

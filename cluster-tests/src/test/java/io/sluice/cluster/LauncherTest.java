@@ -154,6 +154,20 @@ final class LauncherTest {
     }
 
     @Test
+    void theWordsOfACommandLineAreUtf8WhateverTheLocale() {
+        Result result = LAUNCHER.with(Map.of("LC_ALL", "C")).bash("""
+            "$sluice" queue create words
+            "$sluice" send words $'gr\\xc3\\xbcn \\xf0\\x9f\\x98\\x80'
+            "$sluice" send words $'gr\\xfcn' || echo "refused with $?"
+            "$sluice" receive words --max 10 --wait 5 --delete
+            """);
+
+        assertThat(result.output())
+                .contains("grün 😀", "the command line is not UTF-8", "refused with 2")
+                .doesNotContain("\uFFFD");
+    }
+
+    @Test
     void bashCompletesItsVerbsBesideTheClients() {
         Result completed = LAUNCHER.bash("""
             source <("$sluice" completion)

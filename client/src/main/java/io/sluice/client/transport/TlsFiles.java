@@ -2,7 +2,7 @@ package io.sluice.client.transport;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,10 +39,10 @@ public record TlsFiles(Optional<Path> authorities, Optional<Path> certificate, O
     }
 
     private static InputStream pem(Path file) throws IOException {
-        byte[] bytes = SavedText.openAscii(file).readAllBytes();
-        if (!new String(bytes, StandardCharsets.ISO_8859_1).contains("-----BEGIN ")) {
+        String text = SavedText.pem(SavedText.bytes(file, SavedText.FILE_BYTES_MAX));
+        if (!text.contains("-----BEGIN ")) {
             throw new IOException(file + " is not PEM: it has no line -----BEGIN ...");
         }
-        return new ByteArrayInputStream(bytes);
+        return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     }
 }

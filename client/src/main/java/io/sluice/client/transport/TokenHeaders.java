@@ -1,7 +1,7 @@
 package io.sluice.client.transport;
 
 import io.grpc.Metadata;
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

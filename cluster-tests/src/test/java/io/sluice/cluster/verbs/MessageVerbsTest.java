@@ -77,7 +77,7 @@ final class MessageVerbsTest {
                 .contains("no file " + missing)
                 .doesNotContain("@@");
         assertThat(operator.execute("send verbs-no-file", "@" + latin).err())
-                .contains(latin + " is not UTF-8", "line 1", "0xFC");
+                .contains(latin + " is not UTF-8", "line 1");
         assertThat(operator.execute("send verbs-no-file --file", latin.toString(), "and")
                         .exitCode())
                 .isEqualTo(ExitCode.USAGE);

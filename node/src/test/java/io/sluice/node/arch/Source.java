@@ -14,6 +14,7 @@ record Source(String path, String text) {
             "client",
             "client/aws-bench",
             "client/junit",
+            "client/text",
             "node",
             "cluster-tests",
             "cluster-tests/foreign-clients");

@@ -44,7 +44,6 @@ import io.sluice.client.cli.support.GlobalOptions;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.StandardOutput;
 import io.sluice.client.cli.support.UsageErrors;
-import io.sluice.client.cli.support.Utf8Arguments;
 import io.sluice.client.cli.topic.TopicCommands;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -169,13 +168,7 @@ public final class Main implements Runnable {
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         PrintWriter out = StandardOutput.ofProcess();
         PrintWriter err = new PrintWriter(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
-        int code = ExitCode.USAGE;
-        try {
-            String[] typed = Utf8Arguments.of(args);
-            code = run(System.getenv(), out, err, typed);
-        } catch (Utf8Arguments.NotText unreadable) {
-            err.println("sluice: " + unreadable.getMessage());
-        }
+        int code = run(System.getenv(), out, err, args);
         out.flush();
         err.flush();
         System.exit(code);
@@ -183,6 +176,11 @@ public final class Main implements Runnable {
 
     /** Runs a command with these environment variables, and returns its exit code: never 0 if its output failed. */
     public static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... args) {
+        // The launcher makes Java decode the arguments as UTF-8, and Java replaces the bytes that are not.
+        if (String.join(" ", args).contains("\uFFFD")) {
+            err.println("sluice: the command line is not UTF-8; save the text as UTF-8 in a file, and pass @FILE");
+            return ExitCode.USAGE;
+        }
         int code = commandLine(environment, args)
                 .setOut(out)
                 .setErr(err)

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.client.cli.Terminal.Ended;
 import io.sluice.client.cli.support.ExitCode;
-import io.sluice.client.cli.support.Utf8Arguments;
 import io.sluice.client.transport.Address;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -112,15 +109,6 @@ final class MainTest {
                 .hasMessage("an address has no http:// before it: write 127.0.0.1:4565");
         assertThatThrownBy(() -> Address.parse("127.0.0.1"))
                 .hasMessage("an address is host:port, such as 127.0.0.1:4565, not '127.0.0.1'");
-    }
-
-    @Test
-    void theWordsOfACommandLineAreUtf8WhateverTheLocale() throws Exception {
-        byte[] typed = "java\0-jar\0x.jar\0send\0grün 😀\0\0".getBytes(StandardCharsets.UTF_8);
-        byte[] latin = "java\0send\0grün\0".getBytes(StandardCharsets.ISO_8859_1);
-
-        assertThat(Utf8Arguments.decode(typed, 3)).containsExactly("send", "grün 😀", "");
-        assertThatThrownBy(() -> Utf8Arguments.decode(latin, 2)).isInstanceOf(CharacterCodingException.class);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.sluice.node.app.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.node.edge.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

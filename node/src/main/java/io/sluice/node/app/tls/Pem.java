@@ -1,45 +1,46 @@
 package io.sluice.node.app.tls;
 
-import io.sluice.node.edge.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.jspecify.annotations.Nullable;
 
 /** Reads certificates and private keys in PEM format (RFC 7468). */
 final class Pem {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519");
+    private static final Set<ASN1ObjectIdentifier> ALGORITHMS = Set.of(
+            X9ObjectIdentifiers.id_ecPublicKey, PKCSObjectIdentifiers.rsaEncryption, EdECObjectIdentifiers.id_Ed25519);
 
     private Pem() {}
 
     /** All certificates of a file in their order, at least one. */
     static List<X509Certificate> certificates(String name, byte[] file) throws TlsException {
         List<X509Certificate> found = new ArrayList<>();
-        Matcher blocks = BLOCK.matcher(text(file));
-        while (blocks.find()) {
-            if (blocks.group(1).equals("CERTIFICATE")) {
-                found.add(certificate(name, decode(name, blocks.group(2))));
+        try (PEMParser blocks = blocks(file, "CERTIFICATE"::equals)) {
+            for (PemObject block = blocks.readPemObject(); block != null; block = blocks.readPemObject()) {
+                found.add((X509Certificate) CertificateFactory.getInstance("X.509")
+                        .generateCertificate(new ByteArrayInputStream(block.getContent())));
             }
+        } catch (IOException | CertificateException | DecoderException broken) {
+            throw new TlsException(name + " has an unreadable certificate: " + broken.getMessage(), broken);
         }
         if (found.isEmpty()) {
             throw new TlsException(name + " has no certificate in PEM");
@@ -47,77 +48,38 @@ final class Pem {
         return List.copyOf(found);
     }
 
-    /** Only UTF-16 needs decoding: PEM blocks are ASCII, and any other text in the file is ignored. */
-    private static String text(byte[] file) {
-        Charset charset = SavedText.charset(file);
-        return new String(file, charset.equals(StandardCharsets.UTF_8) ? StandardCharsets.ISO_8859_1 : charset);
-    }
-
     /** The first private key of a file. */
     static PrivateKey key(String name, byte[] file) throws TlsException {
-        Matcher blocks = BLOCK.matcher(text(file));
-        while (blocks.find()) {
-            String label = blocks.group(1);
-            if (label.equals("PRIVATE KEY")) {
-                return key(name, new PKCS8EncodedKeySpec(decode(name, blocks.group(2))));
+        try (PEMParser blocks = blocks(file, label -> label.endsWith("PRIVATE KEY"))) {
+            PrivateKeyInfo key = switch (blocks.readObject()) {
+                case PrivateKeyInfo pkcs8 -> pkcs8;
+                case PEMKeyPair older -> older.getPrivateKeyInfo(); // as Helm and cert-manager write it
+                case null -> throw new TlsException(name + " has no private key in PEM");
+                default ->
+                    throw new TlsException(name + " holds an encrypted key; it must be PRIVATE KEY:"
+                            + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");
+            };
+            if (!ALGORITHMS.contains(key.getPrivateKeyAlgorithm().getAlgorithm())) {
+                throw new TlsException(name + " has an unsupported private key; supported types: EC, RSA, Ed25519");
             }
-            if (label.equals("RSA PRIVATE KEY") || label.equals("EC PRIVATE KEY")) {
-                return key(name, toPkcs8(name, blocks.group()));
-            }
-            if (label.endsWith("PRIVATE KEY")) {
-                throw new TlsException(name + " holds a key as " + label
-                        + "; it must be PRIVATE KEY: openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");
-            }
-        }
-        throw new TlsException(name + " has no private key in PEM");
-    }
-
-    /** Helm and cert-manager write these older forms. */
-    private static PKCS8EncodedKeySpec toPkcs8(String name, String block) throws TlsException {
-        try (PEMParser parser = new PEMParser(new StringReader(block))) {
-            return new PKCS8EncodedKeySpec(
-                    ((PEMKeyPair) parser.readObject()).getPrivateKeyInfo().getEncoded());
+            return new JcaPEMKeyConverter().getPrivateKey(key);
         } catch (IOException | DecoderException broken) {
-            throw new TlsException(name + " has an unreadable private key", broken);
+            throw new TlsException(name + " has an unreadable private key: " + broken.getMessage(), broken);
         }
     }
 
-    private static PrivateKey key(String name, PKCS8EncodedKeySpec spec) throws TlsException {
-        for (String algorithm : ALGORITHMS) {
-            Optional<PrivateKey> key = keyOf(algorithm, spec);
-            if (key.isPresent()) {
-                return key.get();
+    /** Skips the blocks with other labels. A boundary needs no line of its own, because files get joined and pasted. */
+    private static PEMParser blocks(byte[] file, Predicate<String> label) throws IOException {
+        String text = SavedText.pem(file).replaceAll("-----(BEGIN|END) [A-Z0-9 ]+-----", "\n$0\n");
+        return new PEMParser(new StringReader(text)) {
+            @Override
+            public @Nullable PemObject readPemObject() throws IOException {
+                PemObject block;
+                do {
+                    block = super.readPemObject();
+                } while (block != null && !label.test(block.getType()));
+                return block;
             }
-        }
-        throw new TlsException(
-                name + " has an unsupported private key; supported types: " + String.join(", ", ALGORITHMS));
-    }
-
-    /** Empty if the key belongs to another algorithm, which the PEM label does not tell. */
-    private static Optional<PrivateKey> keyOf(String algorithm, PKCS8EncodedKeySpec spec) throws TlsException {
-        try {
-            return Optional.of(KeyFactory.getInstance(algorithm).generatePrivate(spec));
-        } catch (InvalidKeySpecException other) {
-            return Optional.empty();
-        } catch (GeneralSecurityException missing) {
-            throw new TlsException("this JVM does not support private keys of type " + algorithm, missing);
-        }
-    }
-
-    private static X509Certificate certificate(String name, byte[] encoded) throws TlsException {
-        try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
-        } catch (CertificateException broken) {
-            throw new TlsException(name + " has an unreadable certificate: " + broken.getMessage(), broken);
-        }
-    }
-
-    private static byte[] decode(String name, String text) throws TlsException {
-        try {
-            return Base64.getMimeDecoder().decode(text);
-        } catch (IllegalArgumentException broken) {
-            throw new TlsException(name + " is not PEM: " + broken.getMessage(), broken);
-        }
+        };
     }
 }

@@ -1,6 +1,6 @@
 package io.sluice.node.app.tls;
 
-import io.sluice.node.edge.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -2,7 +2,7 @@ package io.sluice.node.edge.keys;
 
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
-import io.sluice.node.edge.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

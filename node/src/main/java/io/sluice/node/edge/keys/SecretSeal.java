@@ -2,11 +2,14 @@ package io.sluice.node.edge.keys;
 
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.file.SavedText;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.AccessKey.Sealing;
+import io.sluice.text.SavedText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -98,7 +101,7 @@ public final class SecretSeal {
 
     private static List<byte[]> spellings(Path file, byte[] content) {
         try {
-            String text = SavedText.decode(file, content).stripTrailing();
+            String text = text(file, content).stripTrailing();
             return Stream.of("", "\n", "\r\n")
                     .map(end -> (text + end).getBytes(StandardCharsets.UTF_8))
                     .toList();
@@ -106,6 +109,15 @@ public final class SecretSeal {
             // Random bytes are not text, so there are no variants.
             return List.of();
         }
+    }
+
+    /** A sealing file may hold any bytes, so UTF-16 without a mark cannot be refused, and must keep its keys. */
+    private static String text(Path file, byte[] content) throws IOException {
+        if (content.length < 2 || (content[0] == 0) == (content[1] == 0)) {
+            return SavedText.read(file.toString(), new ByteArrayInputStream(content));
+        }
+        Charset charset = content[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+        return charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
     }
 
     private static SecretSeal under(byte[] sealingSecret, List<byte[]> spellings, SecureRandom random) {

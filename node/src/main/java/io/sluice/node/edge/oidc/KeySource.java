@@ -1,6 +1,6 @@
 package io.sluice.node.edge.oidc;
 
-import io.sluice.node.edge.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;

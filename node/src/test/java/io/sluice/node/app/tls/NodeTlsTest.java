@@ -117,6 +117,19 @@ class NodeTlsTest {
     }
 
     @Test
+    void readsFilesThatWereJoinedIndentedOrCommented() throws Exception {
+        String certificate = Files.readString(authority.file("n1.pem")).strip();
+        String key = Files.readString(authority.file("n1.key"));
+        byte[] joined = ("# Müller\n-----BEGIN DH PARAMETERS-----\nAAAA\n-----END DH PARAMETERS-----\n" + certificate
+                        + certificate.replace('\n', ' ') + key.indent(4))
+                .getBytes(StandardCharsets.ISO_8859_1);
+
+        X509Certificate own = chain(authority, "n1")[0];
+        assertThat(Pem.certificates("joined", joined)).containsExactly(own, own);
+        assertThat(Pem.key("joined", joined)).isEqualTo(Pem.key("n1.key", key.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    @Test
     void saysAtTheStartWhatCannotBeUsed() throws Exception {
         TestAuthority foreign = new TestAuthority(directory.resolve("foreign"));
         foreign.node("n1", "ip:127.0.0.1");

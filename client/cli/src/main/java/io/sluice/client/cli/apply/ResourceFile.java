@@ -10,7 +10,7 @@ import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.template.Template;
 import io.sluice.client.cli.template.TemplateOptions;
 import io.sluice.client.cli.template.Translation;
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

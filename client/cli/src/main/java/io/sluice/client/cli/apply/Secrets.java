@@ -1,6 +1,6 @@
 package io.sluice.client.cli.apply;
 
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Matcher;

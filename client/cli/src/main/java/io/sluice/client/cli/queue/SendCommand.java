@@ -11,7 +11,7 @@ import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.InputBatches;
 import io.sluice.client.cli.support.Seconds;
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

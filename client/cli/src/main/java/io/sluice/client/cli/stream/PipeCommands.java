@@ -11,7 +11,7 @@ import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

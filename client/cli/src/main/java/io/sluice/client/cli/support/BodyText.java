@@ -1,6 +1,6 @@
 package io.sluice.client.cli.support;
 
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

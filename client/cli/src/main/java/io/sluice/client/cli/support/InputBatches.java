@@ -1,7 +1,7 @@
 package io.sluice.client.cli.support;
 
 import io.sluice.client.SluiceException;
-import io.sluice.client.file.SavedText;
+import io.sluice.text.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -48,7 +48,7 @@ public final class InputBatches {
     /** Like {@link #sendAll}, for a caller that counts by itself. */
     public void send(List<String> words) throws IOException {
         if (words.isEmpty()) {
-            addLines(SavedText.open(BodyText.STDIN, System.in));
+            addLines(SavedText.lines(BodyText.STDIN, System.in));
         } else {
             BodyText.all(words).forEach(this::add);
         }
