@@ -1,52 +1,54 @@
 package io.sluice.node.worker.outbound;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.Signature;
+import java.security.interfaces.ECPrivateKey;
+import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.Set;
 
 /** Signs the JSON Web Tokens with which FCM and APNs are called. */
 enum Jwt {
-    RS256("RSA", "SHA256withRSA"),
-    ES256("EC", "SHA256withECDSAinP1363Format");
+    RS256,
+    ES256;
 
-    private final String keyType;
-    private final String algorithm;
-
-    Jwt(String keyType, String algorithm) {
-        this.keyType = keyType;
-        this.algorithm = algorithm;
-    }
-
-    /** Empty if the key is not a fitting one in PKCS #8 and PEM. */
+    /** Empty if the key is not a fitting one in PKCS #8 and PEM. Its lines may be joined, as in a web form. */
     Optional<String> sign(String pem, String keyId, ObjectNode claims) {
-        String content =
-                encode(JsonNodeFactory.instance
-                                .objectNode()
-                                .put("alg", name())
-                                .put("typ", "JWT")
-                                .put("kid", keyId)) + "." + encode(claims);
+        JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.parse(name()))
+                .type(JOSEObjectType.JWT)
+                .keyID(keyId)
+                .build();
+        JWSObject token = new JWSObject(header, new Payload(claims.toString()));
         try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(KeyFactory.getInstance(keyType)
-                    .generatePrivate(new PKCS8EncodedKeySpec(
-                            Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", "")))));
-            signature.update(content.getBytes(StandardCharsets.US_ASCII));
-            return Optional.of(
-                    content + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature.sign()));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            token.sign(signer(
+                    new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", "")))));
+            return Optional.of(token.serialize());
+        } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static String encode(ObjectNode json) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(json.toString().getBytes(StandardCharsets.UTF_8));
+    /** The provider has issued the key, and judges its length. */
+    private JWSSigner signer(KeySpec key) throws GeneralSecurityException, JOSEException {
+        return switch (this) {
+            case RS256 ->
+                new RSASSASigner(
+                        KeyFactory.getInstance("RSA").generatePrivate(key), Set.of(AllowWeakRSAKey.getInstance()));
+            case ES256 ->
+                new ECDSASigner((ECPrivateKey) KeyFactory.getInstance("EC").generatePrivate(key));
+        };
     }
 }

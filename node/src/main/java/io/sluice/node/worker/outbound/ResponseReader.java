@@ -1,21 +1,22 @@
 package io.sluice.node.worker.outbound;
 
 import com.linecorp.armeria.client.UnprocessedRequestException;
+import com.linecorp.armeria.common.ContentTooLargeException;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.TimeoutException;
-import java.io.ByteArrayInputStream;
+import com.linecorp.armeria.common.encoding.StreamDecoder;
+import com.linecorp.armeria.common.encoding.StreamDecoderFactory;
+import com.linecorp.armeria.common.util.SafeCloseable;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.handler.codec.compression.DecompressionException;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.InflaterInputStream;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
@@ -107,10 +108,22 @@ final class ResponseReader implements Subscriber<HttpObject> {
     }
 
     private void end(HttpResult.End end, String problem) {
+        try {
+            end(end, problem, text());
+        } catch (DecompressionException | ContentTooLargeException unreadable) {
+            if (end == HttpResult.End.COMPLETE) {
+                end(HttpResult.End.BROKEN, "answered with a compressed body that is damaged or too large", "");
+            } else {
+                end(end, problem, "");
+            }
+        }
+    }
+
+    private void end(HttpResult.End end, String problem, String text) {
         result.complete(new HttpResult(
                 end,
                 headers.map(given -> given.status().code()).orElse(0),
-                text(),
+                text,
                 problem,
                 headers.filter(given -> given.contains("x-amz-function-error")).isPresent(),
                 headers.map(ResponseReader::retryAfterMillis).orElse(0L),
@@ -123,11 +136,11 @@ final class ResponseReader implements Subscriber<HttpObject> {
         if (!encoding.equals("gzip") && !encoding.equals("deflate")) {
             return body.toString(StandardCharsets.UTF_8);
         }
-        InputStream packed = new ByteArrayInputStream(body.toByteArray());
-        try (InputStream in = encoding.equals("gzip") ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
-            return new String(in.readNBytes(bodyBytesMax), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            return "(unreadable " + encoding + ")";
+        StreamDecoder decoder = (encoding.equals("gzip") ? StreamDecoderFactory.gzip() : StreamDecoderFactory.deflate())
+                .newDecoder(UnpooledByteBufAllocator.DEFAULT, bodyBytesMax);
+        try (SafeCloseable _ = () -> decoder.finish().close();
+                HttpData unpacked = decoder.decode(HttpData.wrap(body.toByteArray()))) {
+            return unpacked.toStringUtf8();
         }
     }
 

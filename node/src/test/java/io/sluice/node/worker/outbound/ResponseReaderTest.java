@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +48,8 @@ final class ResponseReaderTest {
         "HTTP/1.1 200 OK~transfer-encoding: chunked~~2~{}~, BROKEN",
         "HTTP/1.1 200 OK~transfer-encoding: chunked~~, BROKEN",
         "HTTP/1.1 200 OK~, BROKEN",
+        "HTTP/1.1 204 No Content~content-encoding: gzip~~, COMPLETE",
+        "HTTP/1.0 200 OK~content-encoding: gzip~~this is not compressed, BROKEN",
         "no HTTP~~, BROKEN",
         "'', BROKEN"
     })
@@ -84,6 +89,23 @@ final class ResponseReaderTest {
 
             assertThat(call.result().join().problem()).contains("more than 1024 KiB");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gzip, 0, COMPLETE", "deflate, 0, COMPLETE", "gzip, 1, BROKEN", "deflate, 10000000, BROKEN"})
+    void theLimitHoldsForTheUnpackedBody(String encoding, int beyond, HttpResult.End end) throws IOException {
+        String body = "ü" + " ".repeat(HttpPoster.BODY_BYTES_MAX - 2 + beyond);
+        HttpClient.Call call = post(PATIENT, bytes -> true);
+
+        OutputStream out =
+                answer("HTTP/1.0 200 OK~content-encoding: " + encoding + "~~").getOutputStream();
+        try (OutputStream packed =
+                encoding.equals("gzip") ? new GZIPOutputStream(out) : new DeflaterOutputStream(out)) {
+            packed.write(body.getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThat(call.result().join().end()).isEqualTo(end);
+        assertThat(call.result().join().body()).isEqualTo(beyond == 0 ? body : "");
     }
 
     @Test
