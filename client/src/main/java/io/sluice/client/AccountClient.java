@@ -8,27 +8,22 @@ import io.sluice.api.v1.ListAccountsResponse;
 import io.sluice.api.v1.ListLargestResourcesRequest;
 import io.sluice.api.v1.ListLargestResourcesResponse;
 import io.sluice.api.v1.SetQuotaRequest;
-import java.time.Duration;
 
 /** What accounts store, and their quotas, in the messages of {@code AccountService}. Thread-safe. */
 public final class AccountClient {
     /** In place of an account's id: the quota of all accounts, as far as they have no values of their own. */
     public static final String DEFAULT = "default";
 
-    /** A listing may wait for a tablet that does not answer. */
-    private static final Duration WORK = Duration.ofSeconds(5);
+    private final ServiceClient services;
 
-    private final PromptCalls calls;
-
-    AccountClient(PromptCalls calls) {
-        this.calls = calls;
+    AccountClient(ServiceClient services) {
+        this.services = services;
     }
 
     /** Replaces the whole quota of an account, or of {@link #DEFAULT}. */
     public void setQuota(String account, AccountQuota quota) {
-        var request =
-                SetQuotaRequest.newBuilder().setAccount(account).setQuota(quota).setRequestId(calls.requestId());
-        calls.work(AccountServiceGrpc.getSetQuotaMethod(), request.build(), Duration.ZERO);
+        var request = SetQuotaRequest.newBuilder().setAccount(account).setQuota(quota);
+        services.call(AccountServiceGrpc.getSetQuotaMethod(), request.build());
     }
 
     /** The values that were set for an account itself, or for {@link #DEFAULT}. */
@@ -67,10 +62,10 @@ public final class AccountClient {
     public ListLargestResourcesResponse largest(String account, int limit) {
         var request =
                 ListLargestResourcesRequest.newBuilder().setAccount(account).setLimit(limit);
-        return calls.work(AccountServiceGrpc.getListLargestResourcesMethod(), request.build(), WORK);
+        return services.call(AccountServiceGrpc.getListLargestResourcesMethod(), request.build());
     }
 
     private ListAccountsResponse page(ListAccountsRequest.Builder request) {
-        return calls.work(AccountServiceGrpc.getListAccountsMethod(), request.build(), WORK);
+        return services.call(AccountServiceGrpc.getListAccountsMethod(), request.build());
     }
 }

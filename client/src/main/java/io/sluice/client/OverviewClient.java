@@ -4,7 +4,6 @@ import io.sluice.api.v1.ListResourcesRequest;
 import io.sluice.api.v1.ListResourcesResponse;
 import io.sluice.api.v1.OverviewServiceGrpc;
 import io.sluice.api.v1.ResourceSummary;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +12,10 @@ import java.util.Optional;
 public final class OverviewClient {
     private static final int PAGE = 500;
 
-    private final PromptCalls calls;
+    private final ServiceClient services;
 
-    OverviewClient(PromptCalls calls) {
-        this.calls = calls;
+    OverviewClient(ServiceClient services) {
+        this.services = services;
     }
 
     /** The resources that the caller may describe. Needs no permission to list all. */
@@ -53,9 +52,8 @@ public final class OverviewClient {
     }
 
     private ListResourcesResponse list(ListResourcesRequest.Builder request) {
-        return calls.work(
+        return services.call(
                 OverviewServiceGrpc.getListResourcesMethod(),
-                request.setLimit(PAGE).build(),
-                Duration.ZERO);
+                request.setLimit(PAGE).build());
     }
 }

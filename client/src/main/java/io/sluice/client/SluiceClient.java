@@ -34,14 +34,8 @@ public final class SluiceClient implements AutoCloseable {
     private final GroupClient groups;
     private final DeliveryClient delivery;
     private final DeadLetterClient deadLetters;
-    private final AdminClient admin;
-    private final MemberClient members;
-    private final EncryptionClient encryption;
-    private final TierClient tier;
+    private final ServiceClient services;
     private final OverviewClient overview;
-    private final PlacementClient placement;
-    private final AccessKeyClient keys;
-    private final RoleClient roles;
     private final AccountClient accounts;
 
     private SluiceClient(ClientConfig config) {
@@ -52,7 +46,8 @@ public final class SluiceClient implements AutoCloseable {
         this.transport = transport;
         this.calls = new PromptCalls(transport, config);
         this.queues = new QueueClient(calls, transport, config);
-        this.definitions = new DefinitionClient(calls);
+        this.services = new ServiceClient(calls);
+        this.definitions = new DefinitionClient(services);
         this.topics = new TopicClient(calls, config.callbacks());
         this.streams = new StreamClient(calls, config.callbacks());
         this.consumerGroups = new ConsumerGroupClient(calls, transport);
@@ -61,15 +56,8 @@ public final class SluiceClient implements AutoCloseable {
         this.groups = new GroupClient(calls);
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
-        this.members = new MemberClient(calls);
-        this.encryption = new EncryptionClient(calls);
-        this.tier = new TierClient(calls);
-        this.overview = new OverviewClient(calls);
-        this.placement = new PlacementClient(calls);
-        this.admin = new AdminClient(transport, config);
-        this.keys = new AccessKeyClient(transport, config);
-        this.roles = new RoleClient(calls, transport);
-        this.accounts = new AccountClient(calls);
+        this.overview = new OverviewClient(services);
+        this.accounts = new AccountClient(services);
     }
 
     /** Returns a builder with the defaults of {@link ClientConfig}. */
@@ -134,49 +122,14 @@ public final class SluiceClient implements AutoCloseable {
         return definitions;
     }
 
-    /** Returns the client for access keys. */
-    public AccessKeyClient keys() {
-        return keys;
-    }
-
-    /** Returns the client for the roles that OIDC tokens assume. */
-    public RoleClient roles() {
-        return roles;
-    }
-
     /** What accounts store, and their quotas. */
     public AccountClient accounts() {
         return accounts;
     }
 
-    /** Returns the client for nodes, tablets and leadership. */
-    public AdminClient admin() {
-        return admin;
-    }
-
-    /** Adds, removes, replaces and moves nodes. */
-    public MemberClient members() {
-        return members;
-    }
-
-    /** Which nodes hold each tablet. */
-    public PlacementClient placement() {
-        return placement;
-    }
-
-    /** The keys of encryption at rest. */
-    public EncryptionClient encryption() {
-        return encryption;
-    }
-
-    /** The pause after a restore. */
-    public RestoreClient restore() {
-        return new RestoreClient(calls);
-    }
-
-    /** The store of tiered records. */
-    public TierClient tier() {
-        return tier;
+    /** Administration: nodes, tablets, access keys, roles, encryption, the tier and restores. */
+    public ServiceClient services() {
+        return services;
     }
 
     /** What the console shows. */

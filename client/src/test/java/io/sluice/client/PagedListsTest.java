@@ -6,9 +6,6 @@ import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
-import io.sluice.api.v1.AdminServiceGrpc;
-import io.sluice.api.v1.ListAccessKeysRequest;
-import io.sluice.api.v1.ListAccessKeysResponse;
 import io.sluice.api.v1.ListDeadLetterGroupsRequest;
 import io.sluice.api.v1.ListDeadLetterGroupsResponse;
 import io.sluice.api.v1.QueueServiceGrpc;
@@ -24,23 +21,6 @@ import org.junit.jupiter.api.Timeout;
 /** The client joins pages. A real node begins a second one only after 1,000 keys or 100,000 dead letters. */
 @Timeout(60)
 final class PagedListsTest {
-    @Test
-    void listsTheKeysOfAllPages() throws IOException {
-        var node = new AdminServiceGrpc.AdminServiceImplBase() {
-            @Override
-            public void listAccessKeys(ListAccessKeysRequest request, StreamObserver<ListAccessKeysResponse> out) {
-                boolean last = request.getNextToken().equals("second");
-                var page = ListAccessKeysResponse.newBuilder().setNextToken(last ? "" : "second");
-                page.addKeysBuilder().setKeyId(last ? "b" : "a");
-                out.onNext(page.build());
-                out.onCompleted();
-            }
-        };
-
-        List<AccessKeyInfo> keys = ask(node, client -> client.keys().list());
-
-        assertThat(keys).map(AccessKeyInfo::keyId).containsExactly("a", "b");
-    }
 
     @Test
     void addsUpTheDeadLettersOfAllPages() throws IOException {

@@ -63,7 +63,7 @@ final class BackupTest {
         try (SluiceClient client = cluster.client();
                 NumberedWrites writes = new NumberedWrites(cluster, "timed")) {
             operator.run("backup create " + backups);
-            client.admin().addTablets(1);
+            operator.run("add-tablets 1");
             client.queues().createQueue("precious");
             client.queues().send("precious", OutgoingMessage.of("order"));
             String receipt = client.queues()

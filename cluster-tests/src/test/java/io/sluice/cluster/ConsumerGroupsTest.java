@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.Lease;
 import io.sluice.api.v1.ShardCheckpoint;
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.ConsumerGroupInfo;
 import io.sluice.client.MessageAttribute;
@@ -247,9 +249,8 @@ final class ConsumerGroupsTest {
         List<String> before = leases();
 
         until(() -> {
-            client.admin()
-                    .transferLeader(
-                            0, cluster.otherThan(cluster.catalogLeader()).id());
+            var request = TransferLeaderRequest.newBuilder().setTabletId(0).setNodeId(cluster.otherThan(cluster.catalogLeader()).id()).build();
+client.services().call(AdminServiceGrpc.getTransferLeaderMethod(), request);
             return true;
         });
         records.put();
@@ -273,12 +274,7 @@ final class ConsumerGroupsTest {
                     .during(Duration.ofSeconds(6))
                     .atMost(Duration.ofMinutes(2))
                     .until(() -> {
-                        long index = client.admin()
-                                .tablets()
-                                .get(0)
-                                .replicas()
-                                .get(0)
-                                .commitIndex();
+                        long index = client.services().call(AdminServiceGrpc.getListTabletsMethod()).getTablets(0).getReplicas(0).getCommitIndex();
                         return last.getAndSet(index) == index;
                     });
 

@@ -100,8 +100,7 @@ final class PartitionTest {
 
     @Test
     void aClientLeavesALeaderThatItCannotReachBeforeItsAttemptTimesOut(Cluster cluster, TestNetwork network) {
-        AccessCredentials key =
-                AccessKeys.create(cluster, "111111111111", List.of("sqs:*")).credentials();
+        AccessCredentials key = AccessKeys.create(cluster, "111111111111", List.of("sqs:*"));
         String[] addresses =
                 cluster.endpoints().stream().map(endpoint -> endpoint.address()).toArray(String[]::new);
         try (SluiceClient client = SluiceClient.builder(addresses)

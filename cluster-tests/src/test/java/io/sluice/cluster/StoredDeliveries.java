@@ -3,6 +3,8 @@ package io.sluice.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.RoleInfo;
+import io.sluice.api.v1.RoleServiceGrpc;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
@@ -17,9 +19,11 @@ import io.sluice.cluster.harness.TestHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -87,8 +91,24 @@ record StoredDeliveries(Cluster cluster, SluiceClient client, Path directory) {
                 "handler",
                 client.pipes().list(queue).get(0).definition().handler().orElseThrow());
         all.put("handler's secret", client.pipes().signingSecret(queue, PIPE).orElseThrow());
-        all.put("roles", client.roles().list());
+        all.put(
+                "roles",
+                client.services().call(RoleServiceGrpc.getListRolesMethod()).getRolesList().stream()
+                        .map(StoredDeliveries::asRecorded)
+                        .toList());
         return all;
+    }
+
+    /** The recorded answers have these names for the fields. */
+    private static Map<String, Object> asRecorded(RoleInfo role) {
+        return Map.of(
+                "arn", role.getArn(),
+                "grant.issuer", role.getIssuer(),
+                "grant.subjects", role.getSubjectsList(),
+                "grant.actions", role.getActionsList(),
+                "grant.resources", role.getResourcesList(),
+                "created", Instant.ofEpochMilli(role.getCreatedTimestamp()),
+                "lastUsed", Optional.of(role.getLastUsedTimestamp()).filter(millis -> millis != 0));
     }
 
     /** Resumes the deliveries. Each does what was left, and repeats nothing. */

@@ -15,12 +15,14 @@ import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Placements;
 import io.sluice.cluster.harness.Topics;
+import io.sluice.cluster.storage.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -58,9 +60,9 @@ record StoredPlacement(Cluster cluster, SluiceClient client) {
         client.streams().createStream(STREAM, 1);
         operator.run("stream set " + STREAM + " retention unlimited");
         write(TEXTS.get(0));
-        var keys = client.encryption().keys();
+        var keys = KeyFiles.listed(client);
         for (int i = 0; i < keys.size(); i++) {
-            client.encryption().activate(keys.get(i).id());
+            KeyFiles.activate(client, keys.get(i).getKeyId());
             write(TEXTS.get(i + 1));
         }
 
@@ -89,7 +91,12 @@ record StoredPlacement(Cluster cluster, SluiceClient client) {
         for (NodeProcess node : cluster.nodes()) {
             all.put("tablets of " + node, new Placements(cluster).dataTabletsOf(node));
         }
-        all.put("encryption keys", client.encryption().keys());
+        all.put(
+                "encryption keys",
+                KeyFiles.listed(client).stream()
+                        .map(key -> Map.of(
+                                "id", key.getKeyId(), "state", key.getState(), "missingOn", key.getMissingOnList()))
+                        .toList());
         all.put("tiered stream", client.streams().describe(STREAM));
         return all;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.client.ClientTls;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.ReceiveOptions;
@@ -143,7 +144,8 @@ final class TlsTest {
         try (SluiceClient client = client(cluster, certificates, "client");
                 SluiceClient node = client(cluster, certificates, "n1")) {
             client.queues().createQueue("scoped");
-            assertThatThrownBy(() -> client.admin().tablets()).hasMessageContaining("sluice:listtablets");
+            assertThatThrownBy(() -> client.services().call(AdminServiceGrpc.getListTabletsMethod()))
+                    .hasMessageContaining("sluice:listtablets");
             assertThatThrownBy(() -> node.queues().send("scoped", OutgoingMessage.of("no")))
                     .isInstanceOfSatisfying(
                             SluiceException.Rejected.class,

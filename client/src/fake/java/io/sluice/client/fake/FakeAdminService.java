@@ -1,18 +1,28 @@
 package io.sluice.client.fake;
 
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.CompareReplicasRequest;
 import io.sluice.api.v1.CompareReplicasResponse;
+import io.sluice.api.v1.DescribePlacementResponse;
+import io.sluice.api.v1.DescribeTierResponse;
+import io.sluice.api.v1.EncryptionServiceGrpc;
+import io.sluice.api.v1.ListEncryptionKeysResponse;
 import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListNodesResponse;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.ListTabletsResponse;
 import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.PlacementServiceGrpc;
 import io.sluice.api.v1.ReplicaDigest;
 import io.sluice.api.v1.ReplicaStatus;
 import io.sluice.api.v1.ReplicaVerdict;
 import io.sluice.api.v1.TabletStatus;
+import io.sluice.api.v1.TierServiceGrpc;
+import java.util.List;
 
 /** Two tablets, the second of which the leader leads, or nobody when there is none. */
 final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
@@ -20,6 +30,30 @@ final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
 
     FakeAdminService(FakeCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** The other services that {@code sluice status} asks. They have nothing to report. */
+    static List<ServerServiceDefinition> emptyReports() {
+        return List.of(
+                answering(
+                        PlacementServiceGrpc.getDescribePlacementMethod(),
+                        DescribePlacementResponse.newBuilder()
+                                .setBalancing(true)
+                                .setSettled(true)
+                                .build()),
+                answering(
+                        EncryptionServiceGrpc.getListEncryptionKeysMethod(),
+                        ListEncryptionKeysResponse.getDefaultInstance()),
+                answering(TierServiceGrpc.getDescribeTierMethod(), DescribeTierResponse.getDefaultInstance()));
+    }
+
+    private static <Q, R> ServerServiceDefinition answering(MethodDescriptor<Q, R> method, R response) {
+        return ServerServiceDefinition.builder(String.valueOf(method.getServiceName()))
+                .addMethod(method, ServerCalls.asyncUnaryCall((request, out) -> {
+                    out.onNext(response);
+                    out.onCompleted();
+                }))
+                .build();
     }
 
     @Override
@@ -33,14 +67,22 @@ final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
                     .setUptimeMillis(node.uptimeMillis())
                     .setTabletsHeld(2)
                     .setVersion("1")
+                    .setMemberState("ACTIVE")
                     .setDiskBytes(FakeCluster.DISK_BYTES)
                     .setDiskFreeBytes(cluster.diskFreeBytes())
                     .setSlowDisk(cluster.hasSlowDisk(node) ? "a sync took 400 ms" : "")
-                    .setUnfitToLead(cluster.hasBadNetwork(node) ? "probes to n1 fail" : "")
+                    .setUnfitToLead(unfitToLead(node))
                     .setClockDifferenceMillis(node.id().equals("n2") ? 3_600_000 : 2));
         }
         out.onNext(response.build());
         out.onCompleted();
+    }
+
+    private String unfitToLead(FakeNode node) {
+        if (cluster.hasBadNetwork(node)) {
+            return "probes to n1 fail";
+        }
+        return cluster.hasSlowDisk(node) ? "its disk is slow: a sync took 400 ms" : "";
     }
 
     @Override

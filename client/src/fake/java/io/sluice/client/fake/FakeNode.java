@@ -7,6 +7,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
+import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.TopicServiceGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -70,6 +72,9 @@ public final class FakeNode {
                 .intercept(new LeaderHint())
                 .addService(new FakeQueueService(this, cluster))
                 .addService(new FakeAdminService(cluster))
+                .addServices(FakeAdminService.emptyReports())
+                .addService(Refusals.denied(TopicServiceGrpc.getCreateTopicMethod()))
+                .addService(Refusals.denied(StreamServiceGrpc.getCreateStreamMethod()))
                 .build()
                 .start();
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceClient;
+import io.sluice.cluster.clients.AccessKeys;
 import io.sluice.cluster.clients.Tools;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
@@ -140,9 +141,7 @@ final class BucketEventsTest {
 
     private AccessCredentials key(String name, String... actions) {
         try (SluiceClient root = cluster.client()) {
-            return root.keys()
-                    .create(ACCOUNT, name, List.of(actions), List.of("*"))
-                    .credentials();
+            return AccessKeys.create(root, ACCOUNT, name, List.of(actions));
         }
     }
 

@@ -1,7 +1,9 @@
 package io.sluice.cluster.clients;
 
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.CreateAccessKeyRequest;
+import io.sluice.api.v1.DeleteAccessKeyRequest;
 import io.sluice.client.AccessCredentials;
-import io.sluice.client.NewAccessKey;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.Endpoint;
@@ -40,9 +42,25 @@ public final class AccessKeys {
     }
 
     /** A new key of an account for these actions on all its queues. */
-    public static NewAccessKey create(Cluster cluster, String account, List<String> actions) {
+    public static AccessCredentials create(Cluster cluster, String account, List<String> actions) {
         try (SluiceClient root = client(cluster, ROOT)) {
-            return root.keys().create(account, "shop", actions, List.of("*"));
+            return create(root, account, "shop", actions);
         }
+    }
+
+    public static AccessCredentials create(SluiceClient root, String account, String name, List<String> actions) {
+        var request = CreateAccessKeyRequest.newBuilder()
+                .setAccount(account)
+                .setName(name)
+                .addAllActions(actions)
+                .addResources("*")
+                .build();
+        var made = root.services().call(AdminServiceGrpc.getCreateAccessKeyMethod(), request);
+        return new AccessCredentials(made.getKey().getKeyId(), made.getSecret());
+    }
+
+    public static void delete(SluiceClient root, AccessCredentials key) {
+        var request = DeleteAccessKeyRequest.newBuilder().setKeyId(key.keyId()).build();
+        root.services().call(AdminServiceGrpc.getDeleteAccessKeyMethod(), request);
     }
 }

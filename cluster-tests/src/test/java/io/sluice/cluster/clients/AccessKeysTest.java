@@ -11,15 +11,16 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.ConsumeRequest;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.ConsumeStart;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.client.AccessCredentials;
-import io.sluice.client.NewAccessKey;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.admin.KeyCommands;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.NodeProcess;
@@ -74,15 +75,15 @@ final class AccessKeysTest {
     void wrongSecretsScopesAndAccountsAreRefused() throws Exception {
         Cluster cluster = CLUSTER.get();
         NodeProcess node = cluster.nodes().get(0);
-        NewAccessKey sender = AccessKeys.create(cluster, "111111111111", List.of("sqs:CreateQueue", "sqs:SendMessage"));
-        NewAccessKey other = AccessKeys.create(cluster, "222222222222", List.of("sqs:*"));
-        AccessCredentials wrong = new AccessCredentials(
-                sender.credentials().keyId(), sender.credentials().secret() + "x");
-        try (SqsClient right = aws(cluster, node, sender.credentials());
+        AccessCredentials sender =
+                AccessKeys.create(cluster, "111111111111", List.of("sqs:CreateQueue", "sqs:SendMessage"));
+        AccessCredentials other = AccessKeys.create(cluster, "222222222222", List.of("sqs:*"));
+        AccessCredentials wrong = new AccessCredentials(sender.keyId(), sender.secret() + "x");
+        try (SqsClient right = aws(cluster, node, sender);
                 SqsClient forged = aws(cluster, node, wrong);
-                SqsClient foreign = aws(cluster, node, other.credentials());
+                SqsClient foreign = aws(cluster, node, other);
                 SluiceClient forgedToo = AccessKeys.client(cluster, wrong);
-                SluiceClient rightToo = AccessKeys.client(cluster, sender.credentials())) {
+                SluiceClient rightToo = AccessKeys.client(cluster, sender)) {
             String url = right.createQueue(q -> q.queueName("scoped")).queueUrl();
             right.sendMessage(m -> m.queueUrl(url).messageBody("one"));
             rightToo.queues().send("scoped", OutgoingMessage.of("two"));
@@ -96,7 +97,8 @@ final class AccessKeysTest {
             assertThat(refusal(() -> foreign.sendMessage(m -> m.queueUrl(url).messageBody("no"))))
                     .isEqualTo("AccessDenied");
             assertThat(foreign.listQueues().queueUrls()).isEmpty();
-            assertThatThrownBy(() -> rightToo.admin().tablets()).hasMessageContaining("sluice:listtablets");
+            assertThatThrownBy(() -> rightToo.services().call(AdminServiceGrpc.getListTabletsMethod()))
+                    .hasMessageContaining("sluice:listtablets");
         }
     }
 
@@ -104,7 +106,10 @@ final class AccessKeysTest {
     void everyNodeSaysThatItTakesKeysOnly() throws Exception {
         Cluster cluster = CLUSTER.get();
         try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
-            assertThat(root.admin().cluster().awsAccess()).isEqualTo("KEYS");
+            assertThat(root.services()
+                            .call(AdminServiceGrpc.getListNodesMethod())
+                            .getAwsAccess())
+                    .isEqualTo("KEYS");
         }
         for (NodeProcess node : cluster.nodes()) {
             assertThat(Files.readString(node.log()))
@@ -116,20 +121,19 @@ final class AccessKeysTest {
     @Test
     void aDeletedKeyIsRefusedOnEveryNode() throws Exception {
         Cluster cluster = CLUSTER.get();
-        NewAccessKey key = AccessKeys.create(cluster, "333333333333", List.of("sqs:*"));
+        AccessCredentials key = AccessKeys.create(cluster, "333333333333", List.of("sqs:*"));
         for (NodeProcess node : cluster.nodes()) {
-            try (SqsClient sqs = aws(cluster, node, key.credentials())) {
+            try (SqsClient sqs = aws(cluster, node, key)) {
                 assertThat(sqs.listQueues().queueUrls()).isEmpty();
             }
         }
         try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
-            assertThat(root.keys().list())
-                    .anyMatch(one -> one.keyId().equals(key.key().keyId()));
-            root.keys().delete(key.key().keyId());
+            assertThat(KeyCommands.list(root)).anyMatch(one -> one.getKeyId().equals(key.keyId()));
+            AccessKeys.delete(root, key);
         }
 
         for (NodeProcess node : cluster.nodes()) {
-            try (SqsClient sqs = aws(cluster, node, key.credentials())) {
+            try (SqsClient sqs = aws(cluster, node, key)) {
                 await().atMost(TIME_MAX).until(() -> refusal(sqs::listQueues).equals("InvalidClientTokenId"));
             }
         }
@@ -138,10 +142,10 @@ final class AccessKeysTest {
     @Test
     void aRunningStreamEndsWhenItsKeyIsDeleted() {
         Cluster cluster = CLUSTER.get();
-        NewAccessKey key = AccessKeys.create(cluster, "444444444444", List.of("sqs:*"));
+        AccessCredentials key = AccessKeys.create(cluster, "444444444444", List.of("sqs:*"));
         Watched watched = new Watched();
-        ManagedChannel channel = bearing(cluster, key.credentials());
-        try (SluiceClient client = AccessKeys.client(cluster, key.credentials());
+        ManagedChannel channel = bearing(cluster, key);
+        try (SluiceClient client = AccessKeys.client(cluster, key);
                 SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
             client.queues().createQueue("watched");
             StreamObserver<ConsumeRequest> stream =
@@ -152,7 +156,7 @@ final class AccessKeysTest {
             client.queues().send("watched", OutgoingMessage.of("before"));
             await().atMost(TIME_MAX).until(() -> watched.messages.get() == 1);
 
-            root.keys().delete(key.key().keyId());
+            AccessKeys.delete(root, key);
 
             await().atMost(TIME_MAX).until(watched.end::isDone);
             assertThat(watched.end.join()).isEqualTo(Status.Code.UNAUTHENTICATED);

@@ -68,9 +68,8 @@ final class ClientScenarioTest {
     @AutoClose
     private final SluiceClient root = connect(AccessKeys.ROOT);
 
-    private final AccessCredentials key = root.keys()
-            .create("111111111111", "shop", List.of("sqs:*", "sns:*", "kinesis:*"), List.of("*"))
-            .credentials();
+    private final AccessCredentials key =
+            AccessKeys.create(root, "111111111111", "shop", List.of("sqs:*", "sns:*", "kinesis:*"));
     private final Map<String, String> environment = Map.of(
             "SLUICE_ENDPOINTS",
             String.join(",", addresses),
@@ -100,10 +99,7 @@ final class ClientScenarioTest {
         List<String> actions = List.of("sqs:ReceiveMessage", "sqs:DeleteMessage");
         narrow.put(
                 "SLUICE_CREDENTIALS",
-                root.keys()
-                        .create("111111111111", "narrow", actions, List.of("*"))
-                        .credentials()
-                        .written());
+                AccessKeys.create(root, "111111111111", "narrow", actions).written());
         narrow.put("TIMEOUT_SECONDS", "60");
         for (ClientPackage language : ClientPackage.values()) {
             String queue = language + "-narrow";

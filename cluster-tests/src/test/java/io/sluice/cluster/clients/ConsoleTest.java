@@ -36,8 +36,7 @@ final class ConsoleTest {
 
     @Test
     void anOperatorFindsAndMendsWhatIsWrong() throws IOException {
-        AccessCredentials key = AccessKeys.create(cluster, "515151515151", List.of("*", "sluice:*"))
-                .credentials();
+        AccessCredentials key = AccessKeys.create(cluster, "515151515151", List.of("*", "sluice:*"));
         try (SluiceClient client = AccessKeys.client(cluster, key)) {
             client.streams().createStream("clicks", 4);
             client.streams().putAll("clicks", List.of(OutgoingRecord.of("user-0", "{}")));

@@ -71,15 +71,11 @@ final class ExampleProgramsTest {
         variables.put("AWS_CA_BUNDLE", authorities);
         try (SluiceClient root =
                 SluiceClient.open(ClientConfig.fromEnvironment(variables).with(AccessKeys.ROOT))) {
-            AccessCredentials key = root.keys()
-                    .create(
-                            "%012d"
-                                    .formatted(Integer.toUnsignedLong(
-                                            language.name().hashCode())),
-                            "examples",
-                            List.of("sqs:*", "sns:*", "kinesis:*"),
-                            List.of("*"))
-                    .credentials();
+            AccessCredentials key = AccessKeys.create(
+                    root,
+                    "%012d".formatted(Integer.toUnsignedLong(language.name().hashCode())),
+                    "examples",
+                    List.of("sqs:*", "sns:*", "kinesis:*"));
             variables.put("SLUICE_CREDENTIALS", key.written());
             variables.put("AWS_ACCESS_KEY_ID", key.keyId());
             variables.put("AWS_SECRET_ACCESS_KEY", key.secret());

@@ -262,7 +262,7 @@ final class FanoutAccessTest {
     }
 
     private AccessCredentials key(String account, String... actions) {
-        return AccessKeys.create(cluster, account, List.of(actions)).credentials();
+        return AccessKeys.create(cluster, account, List.of(actions));
     }
 
     @Test
@@ -271,8 +271,7 @@ final class FanoutAccessTest {
         Cluster keyed = CLUSTER.get();
         try (SluiceClient owner = AccessKeys.client(
                 keyed,
-                AccessKeys.create(keyed, "333333333333", List.of("sns:*", "sqs:SendMessage"))
-                        .credentials())) {
+                AccessKeys.create(keyed, "333333333333", List.of("sns:*", "sqs:SendMessage")))) {
             TopicClient topics = owner.topics();
             topics.createTopic("links");
             String mail = topics.subscribe("links", "email", "reader@example.org", Map.of());

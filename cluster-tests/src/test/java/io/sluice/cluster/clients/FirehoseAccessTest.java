@@ -92,8 +92,6 @@ final class FirehoseAccessTest {
     }
 
     private static SluiceClient client(String account, String action) {
-        return AccessKeys.client(
-                CLUSTER.get(),
-                AccessKeys.create(CLUSTER.get(), account, List.of(action)).credentials());
+        return AccessKeys.client(CLUSTER.get(), AccessKeys.create(CLUSTER.get(), account, List.of(action)));
     }
 }

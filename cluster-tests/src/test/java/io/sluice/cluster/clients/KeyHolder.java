@@ -49,9 +49,7 @@ final class KeyHolder implements AutoCloseable {
         this.cluster = cluster;
         this.arn = "arn:aws:iam::" + account + ":user/" + name;
         try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
-            this.key = root.keys()
-                    .create(account, name, List.of("*", "sluice:CreateHandler"), List.of("*"))
-                    .credentials();
+            this.key = AccessKeys.create(root, account, name, List.of("*", "sluice:CreateHandler"));
         }
         ClientConfig config = ClientConfig.of(
                         cluster.endpoints().stream().map(Endpoint::address).toList())
@@ -62,7 +60,7 @@ final class KeyHolder implements AutoCloseable {
 
     void deleteKey() {
         try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
-            root.keys().delete(key.keyId());
+            AccessKeys.delete(root, key);
         }
     }
 

@@ -37,7 +37,7 @@ final class KeyedClientsTest {
     static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.WITH_KEYS);
 
     private static AccessCredentials key(Cluster cluster) {
-        return AccessKeys.create(cluster, ACCOUNT, List.of("sqs:*")).credentials();
+        return AccessKeys.create(cluster, ACCOUNT, List.of("sqs:*"));
     }
 
     @TestFactory

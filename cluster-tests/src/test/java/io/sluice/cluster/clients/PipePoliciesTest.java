@@ -37,8 +37,7 @@ final class PipePoliciesTest {
 
     private static final String WITH_BUCKET = "565656565656";
 
-    private final AccessCredentials key =
-            AccessKeys.create(CLUSTER.get(), WITH_BUCKET, List.of("*")).credentials();
+    private final AccessCredentials key = AccessKeys.create(CLUSTER.get(), WITH_BUCKET, List.of("*"));
     private final ClientConfig config = ClientConfig.of(
                     CLUSTER.get().endpoints().stream().map(Endpoint::address).toList())
             .with(key);
@@ -98,8 +97,7 @@ final class PipePoliciesTest {
     @Test
     void aMissingChannelIsReportedOnlyAfterThePermissionIsChecked() {
         onDemandStream("bare");
-        AccessCredentials narrowKey = AccessKeys.create(CLUSTER.get(), WITH_BUCKET, List.of("kinesis:SetPipePaused"))
-                .credentials();
+        AccessCredentials narrowKey = AccessKeys.create(CLUSTER.get(), WITH_BUCKET, List.of("kinesis:SetPipePaused"));
         PipeClient.Source source = PipeClient.Source.ofStream("bare");
 
         try (SluiceClient narrow = AccessKeys.client(CLUSTER.get(), narrowKey)) {

@@ -201,7 +201,7 @@ final class QuotaVerbsTest {
     }
 
     private AccessCredentials key(String account, List<String> actions) {
-        return AccessKeys.create(cluster, account, actions).credentials();
+        return AccessKeys.create(cluster, account, actions);
     }
 
     private long maximumBytes(AccessCredentials key, String queue) throws IOException {

@@ -51,7 +51,7 @@ final class RetriedDeletionTest {
 
     private final ClientConfig config = ClientConfig.of(
                     CLUSTER.get().endpoints().stream().map(Endpoint::address).toList())
-            .with(AccessKeys.create(CLUSTER.get(), WITH_BUCKET, List.of("*")).credentials());
+            .with(AccessKeys.create(CLUSTER.get(), WITH_BUCKET, List.of("*")));
 
     @AutoClose
     private final SluiceClient client = SluiceClient.open(config);

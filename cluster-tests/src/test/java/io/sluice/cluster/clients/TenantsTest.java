@@ -48,8 +48,7 @@ final class TenantsTest {
     private static final String SECOND = "414141414141";
 
     private final Cluster cluster = CLUSTER.get();
-    private final AccessCredentials key =
-            AccessKeys.create(cluster, FIRST, List.of("*")).credentials();
+    private final AccessCredentials key = AccessKeys.create(cluster, FIRST, List.of("*"));
 
     @AutoClose
     private final Endpoint plain = new Endpoint("n1", cluster.node(1).grpcPort());
@@ -58,8 +57,7 @@ final class TenantsTest {
     private final SluiceClient first = AccessKeys.client(cluster, key);
 
     @AutoClose
-    private final SluiceClient second = AccessKeys.client(
-            cluster, AccessKeys.create(cluster, SECOND, List.of("*")).credentials());
+    private final SluiceClient second = AccessKeys.client(cluster, AccessKeys.create(cluster, SECOND, List.of("*")));
 
     @Test
     void aSubscriberListsAndEndsOnlyItsOwnSubscriptionToAnothersTopic() {

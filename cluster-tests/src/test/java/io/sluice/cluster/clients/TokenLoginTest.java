@@ -14,14 +14,17 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.sluice.client.AccessKeyInfo;
+import io.sluice.api.v1.AccessKeyInfo;
+import io.sluice.api.v1.CreateRoleRequest;
+import io.sluice.api.v1.DeleteRoleRequest;
+import io.sluice.api.v1.RoleServiceGrpc;
 import io.sluice.client.ClientConfig;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
-import io.sluice.client.RoleClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.TokenFile;
+import io.sluice.client.cli.admin.KeyCommands;
 import io.sluice.cluster.clients.BehaviourRun.Program;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
@@ -57,8 +60,7 @@ final class TokenLoginTest {
                     "[{name: test, issuer: 'https://issuer.test', audience: sluice, keysFile: " + KEYS + "}]"));
 
     @AutoClose
-    private final SluiceClient admin = AccessKeys.client(
-            CLUSTER.get(), AccessKeys.create(CLUSTER.get(), "", ALL).credentials());
+    private final SluiceClient admin = AccessKeys.client(CLUSTER.get(), AccessKeys.create(CLUSTER.get(), "", ALL));
 
     @TempDir
     private Path folder;
@@ -87,7 +89,18 @@ final class TokenLoginTest {
     }
 
     private void createRole(String name, String subject, List<String> actions) {
-        admin.roles().create("", name, new RoleClient.Grant("test", List.of(subject), actions, ALL));
+        createRole(name, "test", subject, actions);
+    }
+
+    private void createRole(String name, String issuer, String subject, List<String> actions) {
+        var request = CreateRoleRequest.newBuilder()
+                .setName(name)
+                .setIssuer(issuer)
+                .addSubjects(subject)
+                .addAllActions(actions)
+                .addAllResources(ALL)
+                .build();
+        admin.services().call(RoleServiceGrpc.getCreateRoleMethod(), request);
     }
 
     private SluiceClient clientWith(Path token) {
@@ -136,13 +149,17 @@ final class TokenLoginTest {
                     {"Statement": [{"Effect": "Allow", "Action": "sqs:SendMessage", "Resource": "*",
                                     "Principal": {"AWS": "arn:aws:iam::000000000000:role/reader"}}]}"""));
             await().ignoreExceptions().untilAsserted(() -> client.queues().send("granted", OutgoingMessage.of("m")));
-            assertThat(admin.keys().list()).map(AccessKeyInfo::name).doesNotContain("reader");
+            assertThat(KeyCommands.list(admin)).map(AccessKeyInfo::getName).doesNotContain("reader");
 
-            admin.roles().delete("reader");
+            var request = DeleteRoleRequest.newBuilder().setName("reader").build();
+            admin.services().call(RoleServiceGrpc.getDeleteRoleMethod(), request);
 
             assertThatThrownBy(() -> client.queues().send("granted", OutgoingMessage.of("m")))
                     .hasMessageContaining("no such role");
-            assertThat(admin.roles().list()).noneMatch(role -> role.arn().endsWith("/reader"));
+            assertThat(admin.services()
+                            .call(RoleServiceGrpc.getListRolesMethod())
+                            .getRolesList())
+                    .noneMatch(role -> role.getArn().endsWith("/reader"));
         }
     }
 
@@ -164,7 +181,6 @@ final class TokenLoginTest {
 
     @Test
     void aRoleNeedsAKnownIssuer() {
-        assertThatThrownBy(() -> admin.roles().create("", "typo", new RoleClient.Grant("tset", ALL, ALL, ALL)))
-                .hasMessageContaining("which has [test]");
+        assertThatThrownBy(() -> createRole("typo", "tset", "*", ALL)).hasMessageContaining("which has [test]");
     }
 }

@@ -31,8 +31,7 @@ final class NetworkTestRunner {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (Cluster cluster = Cluster.start(plan, Path.of("target", "clusters", tests.getSimpleName()))) {
             AccessCredentials key = AccessKeys.create(
-                            cluster, ACCOUNT, List.of("sqs:*", "sns:*", "kinesis:*", "dynamodb:*", "sluice:*"))
-                    .credentials();
+                    cluster, ACCOUNT, List.of("sqs:*", "sns:*", "kinesis:*", "dynamodb:*", "sluice:*"));
             cluster.callAs(key.keyId() + ":" + key.secret());
             Object instance = constructor.newInstance();
             for (String name = input.readLine(); name != null; name = input.readLine()) {

@@ -259,8 +259,7 @@ final class NoisyNeighbourTest {
     }
 
     private static SluiceClient clientOf(String account) {
-        SluiceClient client = AccessKeys.client(
-                cluster, AccessKeys.create(cluster, account, List.of("*")).credentials());
+        SluiceClient client = AccessKeys.client(cluster, AccessKeys.create(cluster, account, List.of("*")));
         OPEN.push(client);
         return client;
     }

@@ -49,8 +49,7 @@ final class UpgradeWithKeysTest {
                 .with(NodeProcess.SEALING_FILE, "")
                 .running(release);
         try (Cluster cluster = Cluster.start(plan, DIRECTORY)) {
-            AccessCredentials key =
-                    AccessKeys.create(cluster, "111111111111", List.of("sqs:*")).credentials();
+            AccessCredentials key = AccessKeys.create(cluster, "111111111111", List.of("sqs:*"));
             try (SluiceClient client = AccessKeys.client(cluster, key)) {
                 for (int queue = 0; queue < QUEUES; queue++) {
                     String url = client.queues().createQueue("orders-" + queue);

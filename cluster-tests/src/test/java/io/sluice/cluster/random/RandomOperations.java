@@ -2,11 +2,13 @@ package io.sluice.cluster.random;
 
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.EncryptionKeyStatus;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.storage.KeyFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +37,9 @@ final class RandomOperations implements AutoCloseable {
         this.stream = stream;
         this.operator = new Operator(nodes.cluster());
         try (SluiceClient client = nodes.cluster().client()) {
-            keys = client.encryption().keys().stream().map(key -> key.id()).toList();
+            keys = KeyFiles.listed(client).stream()
+                    .map(EncryptionKeyStatus::getKeyId)
+                    .toList();
         }
         operator.run("stream set " + stream + " local-retention 1s");
     }

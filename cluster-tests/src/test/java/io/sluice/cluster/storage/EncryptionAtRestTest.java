@@ -80,7 +80,7 @@ final class EncryptionAtRestTest {
                     .atMost(Cluster.HEALTHY_WITHIN)
                     .until(() -> Metrics.of(cluster).sum("sluice_tier_stored_bytes") > 2_000_000);
             try (NumberedWrites load = new NumberedWrites(cluster, "load")) {
-                String first = client.encryption().activate("");
+                String first = KeyFiles.activate(client, "");
                 write(client, "secret");
                 KeyFiles.addKey(KEYS);
                 operator.run("encryption activate");

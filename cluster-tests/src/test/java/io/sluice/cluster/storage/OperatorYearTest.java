@@ -71,7 +71,7 @@ final class OperatorYearTest {
     @Test
     @Timeout(1200)
     void theOriginalReadsBackEqual() throws Throwable {
-        activeKey = client.encryption().activate("");
+        activeKey = KeyFiles.activate(client, "");
         client.queues().createQueue(ORDERS);
         client.streams().createStream(LEDGER, 1);
         operator.run("stream set ledger retention unlimited");
@@ -104,9 +104,9 @@ final class OperatorYearTest {
     private void rotateKeys() throws IOException {
         String needed = activeKey;
         String unusedLine = KeyFiles.addKey(KEYS);
-        String unused = client.encryption().activate("");
+        String unused = KeyFiles.activate(client, "");
         KeyFiles.addKey(KEYS);
-        activeKey = client.encryption().activate("");
+        activeKey = KeyFiles.activate(client, "");
 
         assertRefused("encryption retire " + needed, LEDGER);
         operator.run("encryption retire " + unused);
@@ -167,7 +167,10 @@ final class OperatorYearTest {
         ClusterPlan plan = configured(ClusterPlan.ofOne(), tier)
                 .with(
                         "SLUICE_TIER_ADOPTED_CLUSTERS",
-                        "[" + client.tier().describe().clusterId() + "]");
+                        "["
+                                + client.services()
+                                        .call(TierServiceGrpc.getDescribeTierMethod())
+                                        .getClusterId() + "]");
         try (Cluster copy = operator.restore(BACKUPS.toString(), plan);
                 SluiceClient ofCopy = copy.client()) {
             if (detach) {

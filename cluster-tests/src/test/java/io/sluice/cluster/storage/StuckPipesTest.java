@@ -55,7 +55,7 @@ final class StuckPipesTest {
     @Test
     void readersGetPastRecordsWhoseKeyIsLost() throws IOException {
         run("stream create mixed --shards 1", "stream put mixed plain");
-        String lostKey = client.encryption().activate("");
+        String lostKey = KeyFiles.activate(client, "");
         run(
                 "stream put mixed lost",
                 "queue create piped",
@@ -132,7 +132,7 @@ final class StuckPipesTest {
         KeyFiles.addKey(KEYS);
         eventually()
                 .ignoreExceptions()
-                .until(() -> !client.encryption().activate("").equals(key));
+                .until(() -> !KeyFiles.activate(client, "").equals(key));
         run("encryption retire --force " + key);
         KeyFiles.removeKey(KEYS, line);
         for (NodeProcess node : cluster.nodes()) {

@@ -63,7 +63,7 @@ final class UnreadableItemsTest {
         String line = Files.readString(KEYS);
         Instant archived = writeUnderTheKey();
         KeyFiles.addKey(KEYS);
-        client.encryption().activate("");
+        KeyFiles.activate(client, "");
         assertThat(operator.attempt("encryption retire " + lostKey).output())
                 .contains("orders", "ordered.fifo", "events", "ledger", "scheduled", "--force");
         operator.run("encryption retire --force " + lostKey);
@@ -110,7 +110,7 @@ final class UnreadableItemsTest {
         client.streams().createStream("ledger", 1);
         client.streams().put("ledger", OutgoingRecord.of("key", "plain"));
 
-        lostKey = client.encryption().activate("");
+        lostKey = KeyFiles.activate(client, "");
         client.queues().send("orders", OutgoingMessage.of("lost"));
         sendToGroup("ordered.fifo", "a", "lost");
         sendToGroup("second.fifo", "a", "lost");

@@ -1,8 +1,9 @@
 package io.sluice.client.backup;
 
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.BackupManifest;
+import io.sluice.api.v1.NodeStatus;
 import io.sluice.client.ClientConfig;
-import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.objects.ObjectStore;
@@ -86,7 +87,8 @@ public final class BackupJob {
     }
 
     private void attempt(SluiceClient client) throws IOException, InterruptedException {
-        String clusterId = client.admin().cluster().clusterId();
+        String clusterId =
+                client.services().call(AdminServiceGrpc.getListNodesMethod()).getClusterId();
         if (current.isPresent()
                 && !repository.manifest(current.get()).getClusterId().equals(clusterId)) {
             current = Optional.empty();
@@ -96,8 +98,8 @@ public final class BackupJob {
                 previous.isPresent() ? repository.manifest(previous.get()) : BackupManifest.getDefaultInstance();
         last.getTabletsList()
                 .forEach(tablet -> nodesOfTablets.putIfAbsent(tablet.getTabletId(), Sources.origin(last, tablet)));
-        MemberClient.Member member = choose(client, last.getNodeId());
-        failedNode = member.nodeId();
+        NodeStatus member = choose(client, last.getNodeId());
+        failedNode = member.getNodeId();
         try (Sources source =
                 new Sources(client, node -> new SourceNode(config, node, clusterId), member, nodesOfTablets)) {
             TierHolder holder = new TierHolder(
@@ -153,12 +155,13 @@ public final class BackupJob {
      * Prefers the node of the last backup, because the files of other nodes differ. After a failure it is the next
      * node's turn.
      */
-    private MemberClient.Member choose(SluiceClient client, String preferred) {
-        return client.members().list().members().stream()
-                .filter(member -> member.reachable() && member.state().equals("ACTIVE"))
+    private NodeStatus choose(SluiceClient client, String preferred) {
+        return client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList().stream()
+                .filter(member ->
+                        member.getReachable() && member.getMemberState().equals("ACTIVE"))
                 .min(Comparator.comparing(member -> failedNode.isEmpty()
-                        ? !member.nodeId().equals(preferred)
-                        : member.nodeId().compareTo(failedNode) <= 0))
+                        ? !member.getNodeId().equals(preferred)
+                        : member.getNodeId().compareTo(failedNode) <= 0))
                 .orElseThrow(() -> new SluiceException.Unavailable("no active node is reachable"));
     }
 }

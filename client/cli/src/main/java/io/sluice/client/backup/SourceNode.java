@@ -8,6 +8,7 @@ import io.sluice.api.v1.GetLogEndsRequest;
 import io.sluice.api.v1.GetLogEndsResponse;
 import io.sluice.api.v1.ListTierObjectsRequest;
 import io.sluice.api.v1.ListTierObjectsResponse;
+import io.sluice.api.v1.NodeStatus;
 import io.sluice.api.v1.OpenSnapshotRequest;
 import io.sluice.api.v1.OpenSnapshotResponse;
 import io.sluice.api.v1.PutTierHoldRequest;
@@ -21,7 +22,6 @@ import io.sluice.api.v1.TierServiceGrpc;
 import io.sluice.api.v1.VerifySnapshotRequest;
 import io.sluice.api.v1.VerifySnapshotResponse;
 import io.sluice.client.ClientConfig;
-import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.Transports;
 import io.sluice.client.transport.CallFailure;
@@ -47,10 +47,10 @@ final class SourceNode implements AutoCloseable {
     private final Transport transport;
     private final String reader = UUID.randomUUID().toString();
 
-    SourceNode(ClientConfig config, MemberClient.Member member, String clusterId) {
+    SourceNode(ClientConfig config, NodeStatus member, String clusterId) {
         this.clusterId = clusterId;
-        this.nodeId = member.nodeId();
-        this.transport = Transports.open(config, List.of(member.grpcAddress()));
+        this.nodeId = member.getNodeId();
+        this.transport = Transports.open(config, List.of(member.getGrpcAddress()));
     }
 
     String nodeId() {

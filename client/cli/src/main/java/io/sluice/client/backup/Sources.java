@@ -1,13 +1,14 @@
 package io.sluice.client.backup;
 
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.BackupManifest;
+import io.sluice.api.v1.NodeStatus;
 import io.sluice.api.v1.OpenSnapshotResponse;
 import io.sluice.api.v1.ReadLogResponse;
 import io.sluice.api.v1.TabletSnapshot;
-import io.sluice.client.MemberClient;
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
-import io.sluice.client.TabletInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 /** The nodes that one attempt reads from: the main one, and another for each tablet that not every node holds. */
 final class Sources implements AutoCloseable {
     private final SluiceClient client;
-    private final Function<MemberClient.Member, SourceNode> connect;
+    private final Function<NodeStatus, SourceNode> connect;
     private final SourceNode main;
     private final Map<Integer, String> preferred;
     private final Map<String, SourceNode> nodes = new TreeMap<>();
@@ -31,19 +32,19 @@ final class Sources implements AutoCloseable {
     private final Map<Integer, String> successors = new HashMap<>();
 
     /** The reachable nodes with each tablet, as of the last {@link #refresh}. */
-    private final Map<Integer, List<MemberClient.Member>> holders = new HashMap<>();
+    private final Map<Integer, List<NodeStatus>> holders = new HashMap<>();
 
     /** Takes the preferred node of each tablet, and changes it for the next attempt when a node fails. */
     Sources(
             SluiceClient client,
-            Function<MemberClient.Member, SourceNode> connect,
-            MemberClient.Member main,
+            Function<NodeStatus, SourceNode> connect,
+            NodeStatus main,
             Map<Integer, String> preferred) {
         this.client = client;
         this.connect = connect;
         this.main = connect.apply(main);
         this.preferred = preferred;
-        nodes.put(main.nodeId(), this.main);
+        nodes.put(main.getNodeId(), this.main);
     }
 
     /** The node that stored files are from. */
@@ -95,8 +96,8 @@ final class Sources implements AutoCloseable {
         return holders.getOrDefault(tablet, List.of()).stream().map(this::node).toList();
     }
 
-    private SourceNode node(MemberClient.Member member) {
-        return nodes.computeIfAbsent(member.nodeId(), id -> connect.apply(member));
+    private SourceNode node(NodeStatus member) {
+        return nodes.computeIfAbsent(member.getNodeId(), id -> connect.apply(member));
     }
 
     /** Has the next attempt read a tablet from another node. */
@@ -143,40 +144,40 @@ final class Sources implements AutoCloseable {
 
     /** Learns where the tablets are now, and gives each new one a node. */
     void refresh() {
-        List<MemberClient.Member> members = client.members().list().members();
-        List<TabletInfo> tablets = listTablets();
-        for (TabletInfo tablet : tablets) {
-            List<MemberClient.Member> reachable = members.stream()
-                    .filter(member -> tablet.replicas().stream()
+        List<NodeStatus> members = client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList();
+        List<TabletStatus> tablets = listTablets();
+        for (TabletStatus tablet : tablets) {
+            List<NodeStatus> reachable = members.stream()
+                    .filter(member -> tablet.getReplicasList().stream()
                             .anyMatch(replica ->
-                                    replica.reachable() && replica.nodeId().equals(member.nodeId())))
+                                    replica.getReachable() && replica.getNodeId().equals(member.getNodeId())))
                     .toList();
-            holders.put(tablet.tabletId(), reachable);
+            holders.put(tablet.getTabletId(), reachable);
             boolean everywhere =
-                    tablet.replicas().size() == tablets.get(0).replicas().size();
+                    tablet.getReplicasList().size() == tablets.get(0).getReplicasList().size();
             if (!reachable.isEmpty()) {
                 byTablet.computeIfAbsent(
-                        tablet.tabletId(),
+                        tablet.getTabletId(),
                         id -> everywhere && holding(id).contains(main) ? main : choose(tablet, reachable));
             }
         }
     }
 
     /** A key from before placement may lack this permission. The main node then serves all tablets, or refuses. */
-    private List<TabletInfo> listTablets() {
+    private List<TabletStatus> listTablets() {
         try {
-            return client.admin().tablets();
+            return client.services().call(AdminServiceGrpc.getListTabletsMethod()).getTabletsList();
         } catch (SluiceException.Rejected denied) {
             IntStream.range(0, main.logEnds().getIndexesCount()).forEach(tablet -> byTablet.putIfAbsent(tablet, main));
             return List.of();
         }
     }
 
-    private SourceNode choose(TabletInfo tablet, List<MemberClient.Member> reachable) {
-        List<String> ids = reachable.stream().map(MemberClient.Member::nodeId).toList();
-        int chosen = Math.max(0, ids.indexOf(preferred.getOrDefault(tablet.tabletId(), main.nodeId())));
-        successors.put(tablet.tabletId(), ids.get((chosen + 1) % ids.size()));
-        preferred.put(tablet.tabletId(), ids.get(chosen));
+    private SourceNode choose(TabletStatus tablet, List<NodeStatus> reachable) {
+        List<String> ids = reachable.stream().map(NodeStatus::getNodeId).toList();
+        int chosen = Math.max(0, ids.indexOf(preferred.getOrDefault(tablet.getTabletId(), main.nodeId())));
+        successors.put(tablet.getTabletId(), ids.get((chosen + 1) % ids.size()));
+        preferred.put(tablet.getTabletId(), ids.get(chosen));
         return node(reachable.get(chosen));
     }
 }

@@ -1,10 +1,12 @@
 package io.sluice.client.backup;
 
 import com.google.common.hash.Hashing;
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.ListTierObjectsResponse;
+import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.TierServiceGrpc;
 import io.sluice.api.v1.TieredObject;
 import io.sluice.client.ClientConfig;
-import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.objects.ObjectStore;
@@ -51,10 +53,11 @@ public final class TierMove {
     /** {@code target} names the new store in the messages of nodes that still use the old one. */
     public Result run(SluiceClient client, ClientConfig config, String target)
             throws IOException, InterruptedException {
-        String cluster = client.tier().describe().clusterId();
+        String cluster =
+                client.services().call(TierServiceGrpc.getDescribeTierMethod()).getClusterId();
         requireTwoStores(cluster);
-        MemberClient.Member member = client.members().list().members().stream()
-                .filter(one -> one.reachable() && one.state().equals("ACTIVE"))
+        NodeStatus member = client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList().stream()
+                .filter(one -> one.getReachable() && one.getMemberState().equals("ACTIVE"))
                 .findFirst()
                 .orElseThrow(() -> new SluiceException.Unavailable("no active node is reachable"));
         try (SourceNode node = new SourceNode(config, member, cluster)) {
@@ -73,8 +76,9 @@ public final class TierMove {
         }
         // For a store that will be mounted at the old path.
         copyIfPresent(TierLayout.identity(cluster));
-        for (MemberClient.Member one : client.members().list().members()) {
-            copyIfPresent(TierLayout.markers(cluster) + "/" + one.nodeId());
+        for (NodeStatus one :
+                client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList()) {
+            copyIfPresent(TierLayout.markers(cluster) + "/" + one.getNodeId());
         }
         to.delete(TierLayout.moved(cluster));
         return new Result(done.size(), bad);

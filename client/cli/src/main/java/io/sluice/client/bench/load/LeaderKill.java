@@ -1,8 +1,8 @@
 package io.sluice.client.bench.load;
 
-import io.sluice.client.AdminClient;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.NodeStatus;
 import io.sluice.client.BrowseOptions;
-import io.sluice.client.ClusterInfo;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import java.time.Duration;
@@ -97,7 +97,7 @@ public final class LeaderKill {
         if (refused.isPresent()) {
             return refused.map(why -> "nobody was killed: " + why);
         }
-        boolean missed = sees(node, seen -> !seen.reachable() || startedSince(killedNanos, seen));
+        boolean missed = sees(node, seen -> !seen.getReachable() || startedSince(killedNanos, seen));
         Optional<String> away = death.restartCommand().isBlank() ? Optional.empty() : restart(node, killedNanos);
         return missed ? away : Optional.of("nobody was killed: node " + node + " went on after '" + command + "'");
     }
@@ -107,7 +107,7 @@ public final class LeaderKill {
         progress.accept("restarting node " + node);
         String command = filled(death.restartCommand(), node);
         Optional<String> refused = Shell.trouble(command);
-        if (refused.isEmpty() && !sees(node, seen -> seen.reachable() && startedSince(killedNanos, seen))) {
+        if (refused.isEmpty() && !sees(node, seen -> seen.getReachable() && startedSince(killedNanos, seen))) {
             refused = Optional.of("the cluster does not see it after '" + command + "'");
         }
         return refused.map(why -> "node " + node + " was killed and did not come back: " + why);
@@ -117,22 +117,22 @@ public final class LeaderKill {
     private Optional<String> awaitLeader(String queue) throws InterruptedException {
         return within(() -> {
             client.queues().browse(queue, BrowseOptions.upTo(1));
-            return leader(client.admin(), client.queues().leaderAddress(queue));
+            return leader(client, client.queues().leaderAddress(queue));
         });
     }
 
     /** Returns the id of the node with this address. */
-    public static Optional<String> leader(AdminClient admin, String leaderAddress) {
-        return admin.cluster().nodes().stream()
-                .filter(node -> node.grpcAddress().equals(leaderAddress))
+    public static Optional<String> leader(SluiceClient client, String leaderAddress) {
+        return client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList().stream()
+                .filter(node -> node.getGrpcAddress().equals(leaderAddress))
                 .findFirst()
-                .map(ClusterInfo.Node::nodeId);
+                .map(NodeStatus::getNodeId);
     }
 
     /** Waits until the cluster reports the node in the wanted state. */
-    private boolean sees(String nodeId, Predicate<ClusterInfo.Node> wanted) throws InterruptedException {
-        return within(() -> client.admin().cluster().nodes().stream()
-                        .filter(node -> node.nodeId().equals(nodeId))
+    private boolean sees(String nodeId, Predicate<NodeStatus> wanted) throws InterruptedException {
+        return within(() -> client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList().stream()
+                        .filter(node -> node.getNodeId().equals(nodeId))
                         .filter(wanted)
                         .findFirst())
                 .isPresent();
@@ -155,8 +155,8 @@ public final class LeaderKill {
         return Optional.empty();
     }
 
-    private static boolean startedSince(long nanos, ClusterInfo.Node node) {
-        return node.uptime().toNanos() < System.nanoTime() - nanos;
+    private static boolean startedSince(long nanos, NodeStatus node) {
+        return TimeUnit.MILLISECONDS.toNanos(node.getUptimeMillis()) < System.nanoTime() - nanos;
     }
 
     private static String filled(String command, String nodeId) {

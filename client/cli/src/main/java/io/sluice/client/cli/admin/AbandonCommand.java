@@ -1,5 +1,7 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.AbandonTabletRequest;
+import io.sluice.api.v1.PlacementServiceGrpc;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import java.time.Duration;
@@ -31,7 +33,13 @@ final class AbandonCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return cluster.run(Duration.ofSeconds(30), (client, out) -> {
-            List<String> losses = client.placement().abandon(tablet, accepted);
+            var request = AbandonTabletRequest.newBuilder()
+                    .setTabletId(tablet)
+                    .setAcceptDataLoss(accepted)
+                    .build();
+            List<String> losses = client.services()
+                    .call(PlacementServiceGrpc.getAbandonTabletMethod(), request)
+                    .getLossesList();
             out.print(() -> Fields.of("abandoned", accepted, "losses", losses), () -> text(losses));
         });
     }

@@ -1,6 +1,8 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.ClusterInfo;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.ListNodesResponse;
+import io.sluice.api.v1.NodeStatus;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Cluster;
@@ -56,15 +58,19 @@ public final class AwaitReadyCommand implements Callable<Integer> {
     private int await(SluiceClient client, Output out, long untilNanos) throws InterruptedException {
         String shown = "";
         while (true) {
-            @Nullable ClusterInfo found = null;
+            @Nullable ListNodesResponse found = null;
             boolean serves;
             String seen;
             try {
-                found = client.admin().cluster();
-                Readiness readiness = Readiness.of(found, client.admin().tablets());
+                found = client.services().call(AdminServiceGrpc.getListNodesMethod());
+                Readiness readiness = Readiness.of(
+                        found,
+                        client.services()
+                                .call(AdminServiceGrpc.getListTabletsMethod())
+                                .getTabletsList());
                 boolean ready = reachableMin == null ? readiness.ready() : readiness.ready(reachableMin);
                 serves = ready && readiness.nodes() >= nodesMin;
-                List<String> warming = found.warmingUp();
+                List<String> warming = Readiness.warmingUp(found);
                 if (serves && (warming.isEmpty() || System.nanoTime() - untilNanos >= 0)) {
                     print(found, out);
                     return ExitCode.OK;
@@ -88,9 +94,9 @@ public final class AwaitReadyCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(ClusterInfo ready, Output out) {
+    private static void print(ListNodesResponse ready, Output out) {
         List<String> addresses =
-                ready.nodes().stream().map(ClusterInfo.Node::grpcAddress).toList();
+                ready.getNodesList().stream().map(NodeStatus::getGrpcAddress).toList();
         out.print(() -> Fields.of("ready", true, "endpoints", addresses), () -> String.join(",", addresses));
     }
 }

@@ -1,6 +1,7 @@
 package io.sluice.client.cli.admin;
 
 import io.sluice.api.v1.BackupManifest;
+import io.sluice.api.v1.BackupServiceGrpc;
 import io.sluice.api.v1.DescribeRestoreResponse;
 import io.sluice.client.backup.BackupJob;
 import io.sluice.client.backup.BackupNeeds;
@@ -375,7 +376,7 @@ public final class BackupCommands {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                client.restore().resume();
+                client.services().call(BackupServiceGrpc.getResumeAfterRestoreMethod());
                 out.print(() -> Map.of("resumed", true), () -> "nothing is paused by a restore any more");
             });
         }

@@ -1,5 +1,6 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.ClusterServiceGrpc;
 import io.sluice.client.cli.support.Cluster;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +29,9 @@ public final class ClusterCommands {
         @Override
         public Integer call() {
             return cluster.run(Duration.ofSeconds(30), (client, out) -> {
-                int format = client.members().finalizeUpgrade();
+                int format = client.services()
+                        .call(ClusterServiceGrpc.getFinalizeUpgradeMethod())
+                        .getFormat();
                 out.print(() -> Map.of("format", format), () -> "all tablets have format " + format);
             });
         }

@@ -1,8 +1,10 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.ReplicaComparison;
-import io.sluice.client.ReplicaComparison.Verdict;
-import io.sluice.client.TabletInfo;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.CompareReplicasRequest;
+import io.sluice.api.v1.CompareReplicasResponse;
+import io.sluice.api.v1.ReplicaDigest;
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Output;
@@ -11,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Compares the replicas of tablets row by row; exits with 4 unless they are equal.")
 public final class CompareCommand implements Callable<Integer> {
+    private static final String EQUAL = "equal";
+
     /** Digits of a digest shown in tables; JSON has all of them. */
     private static final int DIGITS_SHOWN = 12;
 
@@ -57,65 +60,77 @@ public final class CompareCommand implements Callable<Integer> {
         return cluster.call(Duration.ofSeconds(timeoutSeconds), (client, out) -> {
             List<Integer> tablets = tablet != null
                     ? List.of(tablet)
-                    : client.admin().tablets().stream()
-                            .map(TabletInfo::tabletId)
+                    : client.services().call(AdminServiceGrpc.getListTabletsMethod()).getTabletsList().stream()
+                            .map(TabletStatus::getTabletId)
                             .toList();
-            List<ReplicaComparison> found = new ArrayList<>();
+            List<Comparison> found = new ArrayList<>();
             for (int each : tablets) {
-                found.add(client.admin().compareReplicas(each));
+                var request =
+                        CompareReplicasRequest.newBuilder().setTabletId(each).build();
+                found.add(new Comparison(
+                        each, client.services().call(AdminServiceGrpc.getCompareReplicasMethod(), request)));
             }
-            boolean equal = found.stream().allMatch(comparison -> comparison.verdict() == Verdict.EQUAL);
+            boolean equal =
+                    found.stream().allMatch(comparison -> comparison.verdict().equals(EQUAL));
             out.print(() -> object(found, equal), () -> table(found));
             return equal ? ExitCode.OK : ExitCode.CONDITION;
         });
     }
 
-    private static String table(List<ReplicaComparison> found) {
+    private static String table(List<Comparison> found) {
         List<List<String>> rows = new ArrayList<>();
-        for (ReplicaComparison comparison : found) {
-            for (ReplicaComparison.Replica replica : comparison.replicas()) {
-                boolean known = replica.problem().isEmpty();
+        for (Comparison comparison : found) {
+            for (ReplicaDigest replica : comparison.result().getReplicasList()) {
+                boolean known = replica.getProblem().isEmpty();
                 rows.add(List.of(
                         Integer.toString(comparison.tabletId()),
-                        word(comparison.verdict()),
-                        replica.nodeId(),
-                        known ? replica.term() + ":" + replica.index() : "-",
-                        known ? Long.toString(replica.rows()) : "-",
-                        known ? replica.sha256().substring(0, DIGITS_SHOWN) : replica.problem()));
+                        comparison.verdict(),
+                        replica.getNodeId(),
+                        known ? replica.getTerm() + ":" + replica.getIndex() : "-",
+                        known ? Long.toString(replica.getRows()) : "-",
+                        known ? replica.getSha256().substring(0, DIGITS_SHOWN) : replica.getProblem()));
             }
         }
         return Output.table(List.of("TABLET", "VERDICT", "NODE", "TERM:INDEX", "ROWS", "DIGEST"), rows);
     }
 
-    private static Map<String, Object> object(List<ReplicaComparison> found, boolean equal) {
+    private static Map<String, Object> object(List<Comparison> found, boolean equal) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("equal", equal);
         object.put("tablets", found.stream().map(CompareCommand::object).toList());
         return object;
     }
 
-    private static Map<String, Object> object(ReplicaComparison comparison) {
+    private static Map<String, Object> object(Comparison comparison) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("tablet_id", comparison.tabletId());
-        object.put("verdict", word(comparison.verdict()));
+        object.put("verdict", comparison.verdict());
         object.put(
                 "replicas",
-                comparison.replicas().stream().map(CompareCommand::object).toList());
+                comparison.result().getReplicasList().stream()
+                        .map(CompareCommand::object)
+                        .toList());
         return object;
     }
 
-    private static Map<String, Object> object(ReplicaComparison.Replica replica) {
+    private static Map<String, Object> object(ReplicaDigest replica) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("node_id", replica.nodeId());
-        object.put("problem", replica.problem());
-        object.put("term", replica.term());
-        object.put("index", replica.index());
-        object.put("rows", replica.rows());
-        object.put("sha256", replica.sha256());
+        object.put("node_id", replica.getNodeId());
+        object.put("problem", replica.getProblem());
+        object.put("term", replica.getTerm());
+        object.put("index", replica.getIndex());
+        object.put("rows", replica.getRows());
+        object.put("sha256", replica.getSha256());
         return object;
     }
 
-    private static String word(Verdict verdict) {
-        return verdict.name().toLowerCase(Locale.ROOT);
+    private record Comparison(int tabletId, CompareReplicasResponse result) {
+        String verdict() {
+            return switch (result.getVerdict()) {
+                case REPLICA_VERDICT_EQUAL -> EQUAL;
+                case REPLICA_VERDICT_DIFFERENT -> "different";
+                case REPLICA_VERDICT_INCOMPARABLE, REPLICA_VERDICT_UNSPECIFIED, UNRECOGNIZED -> "incomparable";
+            };
+        }
     }
 }

@@ -1,6 +1,10 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.EncryptionClient;
+import io.sluice.api.v1.ActivateEncryptionKeyRequest;
+import io.sluice.api.v1.EncryptionKeyStatus;
+import io.sluice.api.v1.EncryptionServiceGrpc;
+import io.sluice.api.v1.ListEncryptionKeysRequest;
+import io.sluice.api.v1.RetireEncryptionKeyRequest;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Cluster;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,19 +38,34 @@ public final class EncryptionCommands {
 
     private EncryptionCommands() {}
 
-    static String summary(List<EncryptionClient.Key> keys) {
+    static String summary(List<EncryptionKeyStatus> keys) {
         return keys.stream()
-                .filter(key -> key.state().equals("active"))
+                .filter(key -> key.getState().equals("active"))
                 .findFirst()
-                .map(key -> "New messages and records are encrypted on disk with the key " + key.id() + ".")
+                .map(key -> "New messages and records are encrypted on disk with the key " + key.getKeyId() + ".")
                 .orElse("Data on disk is not encrypted."
                         + (keys.isEmpty() ? "" : " 'sluice encryption activate' begins that."));
     }
 
-    static List<Map<String, Object>> objects(List<EncryptionClient.Key> keys) {
+    static List<Map<String, Object>> objects(List<EncryptionKeyStatus> keys) {
         return keys.stream()
-                .map(key -> Fields.of("key_id", key.id(), "state", key.state(), "missing_on", key.missingOn()))
+                .map(key -> Fields.of(
+                        "key_id", key.getKeyId(), "state", key.getState(), "missing_on", key.getMissingOnList()))
                 .toList();
+    }
+
+    /** Repeats a call that searches all stored data until the search has ended, and shows its progress. */
+    private static <R> R search(Cluster cluster, Supplier<R> call) {
+        while (true) {
+            try {
+                return call.get();
+            } catch (SluiceException.Rejected e) {
+                if (!e.code().equals("SearchInProgress")) {
+                    throw e;
+                }
+                cluster.err().println(String.valueOf(e.getMessage()).replaceFirst("\\. .*", ""));
+            }
+        }
     }
 
     @Command(
@@ -59,18 +79,18 @@ public final class EncryptionCommands {
         @Override
         public Integer call() {
             return cluster.call(CALL, (client, out) -> {
-                Optional<Map<EncryptionClient.Key, List<String>>> searched = uses(client);
-                Map<EncryptionClient.Key, List<String>> found = searched.orElse(Map.of());
-                List<EncryptionClient.Key> keys =
-                        found.isEmpty() ? client.encryption().keys() : List.copyOf(found.keySet());
+                Optional<List<EncryptionKeyStatus>> searched = uses(client);
+                List<EncryptionKeyStatus> keys = searched.orElseGet(() -> client.services()
+                        .call(EncryptionServiceGrpc.getListEncryptionKeysMethod())
+                        .getKeysList());
                 Map<String, List<String>> uses = new LinkedHashMap<>();
-                found.forEach((key, neededBy) -> uses.put(key.id(), neededBy));
+                searched.orElse(List.of()).forEach(key -> uses.put(key.getKeyId(), key.getNeededByList()));
                 List<List<String>> rows = keys.stream()
                         .map(key -> List.of(
-                                key.id(),
-                                key.state(),
-                                String.join(" ", key.missingOn()),
-                                String.join("; ", uses.getOrDefault(key.id(), List.of()))))
+                                key.getKeyId(),
+                                key.getState(),
+                                String.join(" ", key.getMissingOnList()),
+                                String.join("; ", key.getNeededByList())))
                         .toList();
                 out.print(
                         () -> Fields.of("keys", objects(keys), "needed_by", uses),
@@ -80,9 +100,15 @@ public final class EncryptionCommands {
             });
         }
 
-        private Optional<Map<EncryptionClient.Key, List<String>>> uses(SluiceClient client) {
+        private Optional<List<EncryptionKeyStatus>> uses(SluiceClient client) {
+            var request =
+                    ListEncryptionKeysRequest.newBuilder().setFindUses(true).build();
             try {
-                return Optional.of(client.encryption().uses(cluster.err()::println));
+                return Optional.of(search(
+                                cluster,
+                                () -> client.services()
+                                        .call(EncryptionServiceGrpc.getListEncryptionKeysMethod(), request))
+                        .getKeysList());
             } catch (SluiceException e) {
                 cluster.err().println("sluice: cannot tell what needs the former keys: " + e.getMessage());
                 return Optional.empty();
@@ -104,7 +130,11 @@ public final class EncryptionCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                String id = client.encryption().activate(key);
+                var request =
+                        ActivateEncryptionKeyRequest.newBuilder().setKeyId(key).build();
+                String id = client.services()
+                        .call(EncryptionServiceGrpc.getActivateEncryptionKeyMethod(), request)
+                        .getKeyId();
                 out.print(() -> Map.of("key_id", id), () -> "all nodes encrypt with " + id);
             });
         }
@@ -128,7 +158,13 @@ public final class EncryptionCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                client.encryption().retire(key, force, cluster.err()::println);
+                var request = RetireEncryptionKeyRequest.newBuilder()
+                        .setKeyId(key)
+                        .setForce(force)
+                        .build();
+                search(
+                        cluster,
+                        () -> client.services().call(EncryptionServiceGrpc.getRetireEncryptionKeyMethod(), request));
                 out.print(() -> Map.of("key_id", key), () -> "retired");
             });
         }

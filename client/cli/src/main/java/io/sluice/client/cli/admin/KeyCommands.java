@@ -1,8 +1,12 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.AccessKeyInfo;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.CreateAccessKeyRequest;
+import io.sluice.api.v1.CreateAccessKeyResponse;
+import io.sluice.api.v1.DeleteAccessKeyRequest;
+import io.sluice.api.v1.ListAccessKeysRequest;
 import io.sluice.client.AccessCredentials;
-import io.sluice.client.AccessKeyInfo;
-import io.sluice.client.NewAccessKey;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.BodyText;
@@ -13,6 +17,7 @@ import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,54 +70,52 @@ public final class KeyCommands implements Runnable {
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                NewAccessKey made = chosen.isEmpty()
-                        ? client.keys().create(scope.account, name, scope.actions, scope.resources)
-                        : client.keys()
-                                .create(
-                                        scope.account,
-                                        name,
-                                        scope.actions,
-                                        scope.resources,
-                                        AccessCredentials.parse(
-                                                BodyText.setting(chosen).strip()));
+                var request = CreateAccessKeyRequest.newBuilder()
+                        .setAccount(scope.account)
+                        .setName(name)
+                        .addAllActions(scope.actions)
+                        .addAllResources(scope.resources);
+                if (!chosen.isEmpty()) {
+                    AccessCredentials own =
+                            AccessCredentials.parse(BodyText.setting(chosen).strip());
+                    request.setKeyId(own.keyId()).setSecret(own.secret());
+                }
+                CreateAccessKeyResponse made =
+                        client.services().call(AdminServiceGrpc.getCreateAccessKeyMethod(), request.build());
                 try {
-                    print(made, out);
+                    print(made.getKey(), made.getSecret(), out);
                 } catch (CommandFailure unwritten) {
                     if (chosen.isEmpty()) {
-                        deleteUnseen(client, made.key().keyId());
+                        deleteUnseen(client, made.getKey().getKeyId());
                     }
                     throw unwritten;
                 }
             });
         }
 
-        private void print(NewAccessKey made, Output out) {
-            Map<String, Object> object = object(made.key());
+        private void print(AccessKeyInfo key, String secret, Output out) {
+            Map<String, Object> object = object(key);
             if (!chosen.isEmpty()) {
                 // Its creator has the secret, and this output may go into the log of a job.
-                out.print(
-                        () -> object,
-                        () -> "key     " + made.key().keyId() + "\naccount "
-                                + made.key().account());
+                out.print(() -> object, () -> "key     " + key.getKeyId() + "\naccount " + key.getAccount());
                 return;
             }
-            object.put("secret", made.credentials().secret());
+            object.put("secret", secret);
             out.print(
                     () -> object,
-                    () -> "key     " + made.key().keyId() + "\nsecret  "
-                            + made.credentials().secret() + "\naccount "
-                            + made.key().account() + "\n\nTo use it: export SLUICE_CREDENTIALS="
-                            + made.credentials().written() + "\nThe secret is not shown again."
-                            + (made.key().sealed()
-                                    ? ""
-                                    : " The cluster stores it unencrypted: see access.sealingFile."));
+                    () -> "key     " + key.getKeyId() + "\nsecret  "
+                            + secret + "\naccount "
+                            + key.getAccount() + "\n\nTo use it: export SLUICE_CREDENTIALS="
+                            + new AccessCredentials(key.getKeyId(), secret).written()
+                            + "\nThe secret is not shown again."
+                            + (key.getSealed() ? "" : " The cluster stores it unencrypted: see access.sealingFile."));
             out.sync();
         }
 
         /** Nobody can use a key whose secret was not shown. */
         private void deleteUnseen(SluiceClient client, String keyId) {
             try {
-                client.keys().delete(keyId);
+                delete(client, keyId);
                 cluster.err().println("sluice: the new key is deleted again, because its secret was not shown");
             } catch (SluiceException e) {
                 cluster.err().println("sluice: the secret was not shown; delete the key: sluice key delete " + keyId);
@@ -128,7 +131,7 @@ public final class KeyCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                List<AccessKeyInfo> keys = client.keys().list();
+                List<AccessKeyInfo> keys = list(client);
                 out.print(
                         () -> Map.of(
                                 "keys", keys.stream().map(KeyCommands::object).toList()),
@@ -153,37 +156,60 @@ public final class KeyCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                client.keys().delete(keyId);
+                delete(client, keyId);
                 out.print(() -> Map.of("key_id", keyId), () -> "deleted " + keyId + "\n" + WORK_GOES_ON);
             });
         }
     }
 
-    private static List<String> row(AccessKeyInfo key) {
-        return List.of(
-                key.keyId(),
-                key.account(),
-                key.name(),
-                String.join(",", key.actions()),
-                String.join(",", key.resources()),
-                seconds(key.created()),
-                key.lastUsed().map(KeyCommands::seconds).orElse("never"));
+    /** Returns the keys of all pages, ordered by id. */
+    public static List<AccessKeyInfo> list(SluiceClient client) {
+        List<AccessKeyInfo> keys = new ArrayList<>();
+        var request = ListAccessKeysRequest.newBuilder();
+        do {
+            var page = client.services().call(AdminServiceGrpc.getListAccessKeysMethod(), request.build());
+            keys.addAll(page.getKeysList());
+            request.setNextToken(page.getNextToken());
+        } while (!request.getNextToken().isEmpty());
+        return keys;
     }
 
-    private static String seconds(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    private static void delete(SluiceClient client, String keyId) {
+        var request = DeleteAccessKeyRequest.newBuilder().setKeyId(keyId).build();
+        client.services().call(AdminServiceGrpc.getDeleteAccessKeyMethod(), request);
+    }
+
+    private static List<String> row(AccessKeyInfo key) {
+        return List.of(
+                key.getKeyId(),
+                key.getAccount(),
+                key.getName(),
+                String.join(",", key.getActionsList()),
+                String.join(",", key.getResourcesList()),
+                timeInTable(key.getCreatedTimestamp()),
+                timeInTable(key.getLastUsedTimestamp()));
+    }
+
+    static String timeInTable(long millis) {
+        return millis == 0
+                ? "never"
+                : Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    static String timeInJson(long millis) {
+        return millis == 0 ? "" : Instant.ofEpochMilli(millis).toString();
     }
 
     private static Map<String, Object> object(AccessKeyInfo key) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("key_id", key.keyId());
-        object.put("account", key.account());
-        object.put("name", key.name());
-        object.put("actions", key.actions());
-        object.put("resources", key.resources());
-        object.put("created", key.created().toString());
-        object.put("last_used", key.lastUsed().map(Instant::toString).orElse(""));
-        object.put("sealed", key.sealed());
+        object.put("key_id", key.getKeyId());
+        object.put("account", key.getAccount());
+        object.put("name", key.getName());
+        object.put("actions", key.getActionsList());
+        object.put("resources", key.getResourcesList());
+        object.put("created", timeInJson(key.getCreatedTimestamp()));
+        object.put("last_used", timeInJson(key.getLastUsedTimestamp()));
+        object.put("sealed", key.getSealed());
         return object;
     }
 }

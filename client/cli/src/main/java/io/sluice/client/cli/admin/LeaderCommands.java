@@ -1,5 +1,9 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.AddTabletsRequest;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.DrainNodeRequest;
+import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import java.time.Duration;
@@ -36,7 +40,11 @@ public final class LeaderCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                client.admin().transferLeader(tablet, node);
+                var request = TransferLeaderRequest.newBuilder()
+                        .setTabletId(tablet)
+                        .setNodeId(node)
+                        .build();
+                client.services().call(AdminServiceGrpc.getTransferLeaderMethod(), request);
                 out.print(
                         () -> Fields.of("tablet_id", tablet, "leader_node_id", node),
                         () -> "tablet " + tablet + " is led by " + node);
@@ -61,11 +69,16 @@ public final class LeaderCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
+                var request = DrainNodeRequest.newBuilder()
+                        .setNodeId(node)
+                        .setUndrain(undo)
+                        .build();
+                int moved = client.services()
+                        .call(AdminServiceGrpc.getDrainNodeMethod(), request)
+                        .getTransferred();
                 if (undo) {
-                    client.admin().undrain(node);
                     out.print(() -> Fields.of("node_id", node, "draining", false), () -> node + " may lead again");
                 } else {
-                    int moved = client.admin().drain(node);
                     out.print(
                             () -> Fields.of("node_id", node, "draining", true, "transferred", moved),
                             () -> node + " is drained, leaders moved: " + moved);
@@ -88,7 +101,10 @@ public final class LeaderCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                List<Integer> added = client.admin().addTablets(count);
+                var request = AddTabletsRequest.newBuilder().setCount(count).build();
+                List<Integer> added = client.services()
+                        .call(AdminServiceGrpc.getAddTabletsMethod(), request)
+                        .getTabletIdsList();
                 out.print(
                         () -> Map.of("tablet_ids", added),
                         () -> "added " + added.stream().map(String::valueOf).collect(Collectors.joining(", ")));

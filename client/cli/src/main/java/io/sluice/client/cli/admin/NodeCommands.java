@@ -1,6 +1,13 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.MemberClient;
+import io.sluice.api.v1.AddNodeRequest;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.ClusterServiceGrpc;
+import io.sluice.api.v1.MoveNodeRequest;
+import io.sluice.api.v1.NodeLocation;
+import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.RemoveNodeRequest;
+import io.sluice.api.v1.ReplaceNodeRequest;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
@@ -54,7 +61,7 @@ public final class NodeCommands {
                 description = "Its three ports, or the first of three in a row (default: as they are; 4565 if new).")
         private String ports;
 
-        MemberClient.Location location() {
+        NodeLocation location() {
             if (!ports.matches("\\d{1,5}((,\\d{1,5}){2,3})?")) {
                 throw new IllegalArgumentException("--ports takes one port, or three separated by commas");
             }
@@ -62,8 +69,14 @@ public final class NodeCommands {
                     Stream.of(ports.split(",")).mapToInt(Integer::parseInt).toArray();
             // Only a node of 0.4.0 reads the fourth, which was the port of Raft.
             IntUnaryOperator port = index -> given.length == 1 ? given[0] + index : Arrays.copyOf(given, 4)[index];
-            return new MemberClient.Location(
-                    node, host, port.applyAsInt(0), port.applyAsInt(1), port.applyAsInt(2), port.applyAsInt(3));
+            return NodeLocation.newBuilder()
+                    .setNodeId(node)
+                    .setHost(host)
+                    .setGrpcPort(port.applyAsInt(0))
+                    .setHttpPort(port.applyAsInt(1))
+                    .setPeerPort(port.applyAsInt(2))
+                    .setRaftPort(port.applyAsInt(3))
+                    .build();
         }
     }
 
@@ -75,7 +88,9 @@ public final class NodeCommands {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                List<MemberClient.Member> members = client.members().list().members();
+                List<NodeStatus> members = client.services()
+                        .call(AdminServiceGrpc.getListNodesMethod())
+                        .getNodesList();
                 out.print(
                         () -> Map.of(
                                 "nodes", members.stream().map(ListNodes::object).toList()),
@@ -89,14 +104,14 @@ public final class NodeCommands {
             });
         }
 
-        private static Map<String, Object> object(MemberClient.Member member) {
+        private static Map<String, Object> object(NodeStatus member) {
             Map<String, Object> object = new LinkedHashMap<>();
-            object.put("node_id", member.nodeId());
-            object.put("state", member.state().toLowerCase(Locale.ROOT));
-            object.put("reachable", member.reachable());
-            object.put("grpc_address", member.grpcAddress());
-            object.put("peer_address", member.peerAddress());
-            object.put("tablets_voting", member.tabletsVoting());
+            object.put("node_id", member.getNodeId());
+            object.put("state", member.getMemberState().toLowerCase(Locale.ROOT));
+            object.put("reachable", member.getReachable());
+            object.put("grpc_address", member.getGrpcAddress());
+            object.put("peer_address", member.getPeerAddress());
+            object.put("tablets_voting", member.getTabletsVoting());
             return object;
         }
     }
@@ -117,10 +132,12 @@ public final class NodeCommands {
 
         @Override
         public Integer call() throws InterruptedException {
-            return cluster.call(
-                    CALL,
-                    (client, out) -> progress.follow(
-                            client, out, place.node, client.members().add(place.location()), NodeProgress.ACTIVE));
+            return cluster.call(CALL, (client, out) -> {
+                var request =
+                        AddNodeRequest.newBuilder().setNode(place.location()).build();
+                var recorded = client.services().call(ClusterServiceGrpc.getAddNodeMethod(), request);
+                return progress.follow(client, out, place.node, recorded.getEpoch(), NodeProgress.ACTIVE);
+            });
         }
     }
 
@@ -140,10 +157,11 @@ public final class NodeCommands {
 
         @Override
         public Integer call() throws InterruptedException {
-            return cluster.call(
-                    CALL,
-                    (client, out) ->
-                            progress.follow(client, out, node, client.members().remove(node), NodeProgress.REMOVED));
+            return cluster.call(CALL, (client, out) -> {
+                var request = RemoveNodeRequest.newBuilder().setNodeId(node).build();
+                var recorded = client.services().call(ClusterServiceGrpc.getRemoveNodeMethod(), request);
+                return progress.follow(client, out, node, recorded.getEpoch(), NodeProgress.REMOVED);
+            });
         }
     }
 
@@ -163,10 +181,13 @@ public final class NodeCommands {
 
         @Override
         public Integer call() throws InterruptedException {
-            return cluster.call(
-                    CALL,
-                    (client, out) -> progress.follow(
-                            client, out, place.node, client.members().replace(place.location()), NodeProgress.ACTIVE));
+            return cluster.call(CALL, (client, out) -> {
+                var request = ReplaceNodeRequest.newBuilder()
+                        .setNode(place.location())
+                        .build();
+                var recorded = client.services().call(ClusterServiceGrpc.getReplaceNodeMethod(), request);
+                return progress.follow(client, out, place.node, recorded.getEpoch(), NodeProgress.ACTIVE);
+            });
         }
     }
 
@@ -183,11 +204,16 @@ public final class NodeCommands {
 
         @Override
         public Integer call() {
-            if (place.location().equals(new MemberClient.Location(place.node, "", 0, 0, 0, 0))) {
+            if (place.location()
+                    .equals(NodeLocation.newBuilder().setNodeId(place.node).build())) {
                 throw new IllegalArgumentException("give the new address by --host or --ports");
             }
             return cluster.run(CALL, (client, out) -> {
-                long epoch = client.members().move(place.location());
+                var request =
+                        MoveNodeRequest.newBuilder().setNode(place.location()).build();
+                long epoch = client.services()
+                        .call(ClusterServiceGrpc.getMoveNodeMethod(), request)
+                        .getEpoch();
                 out.print(
                         () -> Fields.of("node_id", place.node, "epoch", epoch),
                         () -> "recorded; the other nodes use the new address as soon as " + place.node + " runs there");

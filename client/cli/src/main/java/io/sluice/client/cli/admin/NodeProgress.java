@@ -1,6 +1,8 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.MemberClient;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.ListNodesResponse;
+import io.sluice.api.v1.NodeStatus;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.ExitCode;
@@ -66,11 +68,11 @@ final class NodeProgress {
     /** Empty if the node that answered does not know of the change yet. */
     private static Optional<String> state(SluiceClient client, String node, long epoch) {
         try {
-            MemberClient.Members all = client.members().list();
-            return all.epoch() < epoch
+            ListNodesResponse all = client.services().call(AdminServiceGrpc.getListNodesMethod());
+            return all.getEpoch() < epoch
                     ? Optional.empty()
-                    : Optional.of(all.members().stream()
-                            .filter(member -> member.nodeId().equals(node))
+                    : Optional.of(all.getNodesList().stream()
+                            .filter(member -> member.getNodeId().equals(node))
                             .findFirst()
                             .map(member -> stateWithMoves(client, member))
                             .orElse(REMOVED));
@@ -80,28 +82,29 @@ final class NodeProgress {
     }
 
     /** A new node is done when it has its share of the replicas. */
-    private static String stateWithMoves(SluiceClient client, MemberClient.Member member) {
-        PlacementView placement = PlacementView.read(client, client.admin().cluster());
-        String state = state(member, client.admin().tablets().size());
-        if (state.equals(ACTIVE) && placement.status().settled()) {
+    private static String stateWithMoves(SluiceClient client, NodeStatus member) {
+        PlacementView placement = PlacementView.read(client);
+        var tablets = client.services().call(AdminServiceGrpc.getListTabletsMethod());
+        String state = state(member, tablets.getTabletsCount());
+        if (state.equals(ACTIVE) && placement.status().getSettled()) {
             return ACTIVE;
         }
         return (state.equals(ACTIVE) ? "taking its share" : state)
                 + placement.progress().stream().map(line -> "\n  " + line).collect(Collectors.joining());
     }
 
-    private static String state(MemberClient.Member member, int tablets) {
-        String votes = member.tabletsVoting() + " of " + tablets + " tablets";
-        return switch (member.state()) {
+    private static String state(NodeStatus member, int tablets) {
+        String votes = member.getTabletsVoting() + " of " + tablets + " tablets";
+        return switch (member.getMemberState()) {
             case "ACTIVE" -> ACTIVE;
             case "EXPECTED" ->
-                member.reachable()
+                member.getReachable()
                         ? "waiting to be admitted, which needs the cluster's release and encryption keys"
-                        : "waiting for it to run with an empty data directory at " + member.grpcAddress();
-            case "JOINING" -> (member.reachable() ? "copying" : "not answering") + "; it has " + votes;
+                        : "waiting for it to run with an empty data directory at " + member.getGrpcAddress();
+            case "JOINING" -> (member.getReachable() ? "copying" : "not answering") + "; it has " + votes;
             case "SUSPENDED" -> "without a vote until it returns";
             default ->
-                (member.reachable() ? "verifying the remaining replicas and " : "")
+                (member.getReachable() ? "verifying the remaining replicas and " : "")
                         + "taking away its votes; it still votes on " + votes;
         };
     }

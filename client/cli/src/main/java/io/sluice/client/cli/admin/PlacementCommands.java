@@ -1,6 +1,10 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.PlacementClient;
+import io.sluice.api.v1.CancelReplicaMoveRequest;
+import io.sluice.api.v1.MoveReplicaRequest;
+import io.sluice.api.v1.PlacementServiceGrpc;
+import io.sluice.api.v1.UpdatePlacementRequest;
+import io.sluice.client.ServiceClient;
 import io.sluice.client.cli.support.Cluster;
 import java.time.Duration;
 import java.util.Map;
@@ -14,12 +18,12 @@ public abstract class PlacementCommands implements Callable<Integer> {
     @Mixin
     private Cluster cluster;
 
-    abstract void change(PlacementClient placement);
+    abstract void change(ServiceClient services);
 
     @Override
     public Integer call() {
         return cluster.run(Duration.ofSeconds(30), (client, out) -> {
-            change(client.placement());
+            change(client.services());
             out.print(() -> Map.of("state", "recorded"), () -> "recorded; 'sluice status' shows the moves");
         });
     }
@@ -49,8 +53,12 @@ public abstract class PlacementCommands implements Callable<Integer> {
         private String to;
 
         @Override
-        void change(PlacementClient placement) {
-            placement.move(tablet, from, to);
+        void change(ServiceClient services) {
+            var request = MoveReplicaRequest.newBuilder()
+                    .setTabletId(tablet)
+                    .setFromNodeId(from)
+                    .setToNodeId(to);
+            services.call(PlacementServiceGrpc.getMoveReplicaMethod(), request.build());
         }
     }
 
@@ -60,8 +68,9 @@ public abstract class PlacementCommands implements Callable<Integer> {
         private int tablet;
 
         @Override
-        void change(PlacementClient placement) {
-            placement.cancelMove(tablet);
+        void change(ServiceClient services) {
+            var request = CancelReplicaMoveRequest.newBuilder().setTabletId(tablet);
+            services.call(PlacementServiceGrpc.getCancelReplicaMoveMethod(), request.build());
         }
     }
 
@@ -74,11 +83,13 @@ public abstract class PlacementCommands implements Callable<Integer> {
         private String count;
 
         @Override
-        void change(PlacementClient placement) {
+        void change(ServiceClient services) {
             if (!count.matches("3|5|all")) {
                 throw new IllegalArgumentException("the number of replicas is 3, 5 or all");
             }
-            placement.setReplicas(count.equals("all") ? PlacementClient.EVERY_NODE : Integer.parseInt(count));
+            var request = UpdatePlacementRequest.newBuilder()
+                    .setReplicas(count.equals("all") ? PlacementView.EVERY_NODE : Integer.parseInt(count));
+            services.call(PlacementServiceGrpc.getUpdatePlacementMethod(), request.build());
         }
     }
 
@@ -91,11 +102,12 @@ public abstract class PlacementCommands implements Callable<Integer> {
         private String state;
 
         @Override
-        void change(PlacementClient placement) {
+        void change(ServiceClient services) {
             if (!state.matches("on|off")) {
                 throw new IllegalArgumentException("balancing is on or off");
             }
-            placement.setBalancing(state.equals("on"));
+            var request = UpdatePlacementRequest.newBuilder().setBalancing(state.equals("on"));
+            services.call(PlacementServiceGrpc.getUpdatePlacementMethod(), request.build());
         }
     }
 }

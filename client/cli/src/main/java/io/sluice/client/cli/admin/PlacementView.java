@@ -1,7 +1,8 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.ClusterInfo;
-import io.sluice.client.PlacementClient;
+import io.sluice.api.v1.DescribePlacementResponse;
+import io.sluice.api.v1.PlacementServiceGrpc;
+import io.sluice.api.v1.ReplicaMove;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.support.Fields;
 import java.util.ArrayList;
@@ -12,34 +13,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the placement as text and as JSON. */
-record PlacementView(PlacementClient.Status status) {
-    private static final int FORMAT_MIN = 8;
+record PlacementView(DescribePlacementResponse status) {
+    /** As a number of replicas: one on every node. */
+    static final int EVERY_NODE = 0;
 
-    /** Nodes of earlier releases lack the call, and hold every tablet. */
-    static PlacementView read(SluiceClient client, ClusterInfo cluster) {
-        return new PlacementView(
-                isUnderstood(cluster)
-                        ? client.placement().status()
-                        : new PlacementClient.Status(
-                                PlacementClient.EVERY_NODE, true, true, List.of(), List.of(), Map.of(), Map.of()));
-    }
-
-    static boolean isUnderstood(ClusterInfo cluster) {
-        return cluster.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= FORMAT_MIN);
+    static PlacementView read(SluiceClient client) {
+        return new PlacementView(client.services().call(PlacementServiceGrpc.getDescribePlacementMethod()));
     }
 
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("replicas: "
-                + (status.replicas() == PlacementClient.EVERY_NODE ? "one on every node" : "up to " + status.replicas())
-                + (status.balancing() ? "" : "; balancing is off"));
-        if (!status.zones().isEmpty()) {
-            lines.add(new TreeMap<>(status.zones())
+                + (status.getReplicas() == EVERY_NODE ? "one on every node" : "up to " + status.getReplicas())
+                + (status.getBalancing() ? "" : "; balancing is off"));
+        if (!status.getZonesMap().isEmpty()) {
+            lines.add(new TreeMap<>(status.getZonesMap())
                     .entrySet().stream()
                             .map(node -> node.getKey() + " in " + node.getValue())
                             .collect(Collectors.joining(", ", "zones: ", "")));
         }
-        new TreeMap<>(status.owners())
+        new TreeMap<>(status.getOwnersMap())
                 .forEach((tablet, owner) -> lines.add("tablet " + tablet + " is dedicated: " + owner));
         lines.addAll(progress());
         return String.join("\n", lines);
@@ -48,34 +41,42 @@ record PlacementView(PlacementClient.Status status) {
     /** A line for each move and each warning. */
     List<String> progress() {
         return Stream.concat(
-                        status.moves().stream().map(PlacementView::line),
-                        status.warnings().stream().map(warning -> "warning: " + warning))
+                        status.getMovesList().stream().map(PlacementView::line),
+                        status.getWarningsList().stream().map(warning -> "warning: " + warning))
                 .toList();
     }
 
-    private static String line(PlacementClient.Move move) {
-        String from = move.fromNodeId().isEmpty() ? "" : " from " + move.fromNodeId();
-        String to = move.toNodeId().isEmpty()
+    private static String line(ReplicaMove move) {
+        String from = move.getFromNodeId().isEmpty() ? "" : " from " + move.getFromNodeId();
+        String to = move.getToNodeId().isEmpty()
                 ? ""
-                : " to %s (%d of %d MiB)".formatted(move.toNodeId(), move.copiedBytes() >> 20, move.totalBytes() >> 20);
-        return "tablet " + move.tabletId() + " moves" + from + to + ": " + move.state();
+                : " to %s (%d of %d MiB)"
+                        .formatted(move.getToNodeId(), move.getCopiedBytes() >> 20, move.getTotalBytes() >> 20);
+        return "tablet " + move.getTabletId() + " moves" + from + to + ": " + move.getState();
     }
 
     Map<String, Object> object() {
-        Map<String, Object> object =
-                Fields.of("replicas", status.replicas(), "balancing", status.balancing(), "settled", status.settled());
-        object.put("moves", status.moves().stream().map(PlacementView::fields).toList());
-        object.put("warnings", status.warnings());
-        object.put("zones", status.zones());
-        object.put("owners", status.owners());
+        Map<String, Object> object = Fields.of(
+                "replicas", status.getReplicas(), "balancing", status.getBalancing(), "settled", status.getSettled());
+        object.put(
+                "moves",
+                status.getMovesList().stream().map(PlacementView::fields).toList());
+        object.put("warnings", status.getWarningsList());
+        object.put("zones", status.getZonesMap());
+        object.put("owners", status.getOwnersMap());
         return object;
     }
 
-    private static Map<String, Object> fields(PlacementClient.Move move) {
+    private static Map<String, Object> fields(ReplicaMove move) {
         Map<String, Object> object = Fields.of(
-                "tablet_id", move.tabletId(), "from_node_id", move.fromNodeId(), "to_node_id", move.toNodeId());
-        object.putAll(
-                Fields.of("copied_bytes", move.copiedBytes(), "total_bytes", move.totalBytes(), "state", move.state()));
+                "tablet_id",
+                move.getTabletId(),
+                "from_node_id",
+                move.getFromNodeId(),
+                "to_node_id",
+                move.getToNodeId());
+        object.putAll(Fields.of(
+                "copied_bytes", move.getCopiedBytes(), "total_bytes", move.getTotalBytes(), "state", move.getState()));
         return object;
     }
 }

@@ -1,7 +1,8 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.ClusterInfo;
-import io.sluice.client.TabletInfo;
+import io.sluice.api.v1.ListNodesResponse;
+import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.TabletStatus;
 import java.util.List;
 
 /**
@@ -15,39 +16,47 @@ public record Readiness(int nodes, int nodesReachable, List<String> incomplete, 
         incomplete = List.copyOf(incomplete);
     }
 
-    public static Readiness of(ClusterInfo cluster, List<TabletInfo> tablets) {
+    public static Readiness of(ListNodesResponse cluster, List<TabletStatus> tablets) {
         return new Readiness(
-                cluster.nodes().size(),
-                (int) cluster.nodes().stream()
-                        .filter(ClusterInfo.Node::reachable)
+                cluster.getNodesList().size(),
+                (int) cluster.getNodesList().stream()
+                        .filter(NodeStatus::getReachable)
                         .count(),
-                cluster.nodes().stream()
+                cluster.getNodesList().stream()
                         .filter(node ->
-                                node.reachable() && (replicasLacking(node, tablets) > 0 || isNeeded(node, tablets)))
-                        .map(ClusterInfo.Node::nodeId)
+                                node.getReachable() && (replicasLacking(node, tablets) > 0 || isNeeded(node, tablets)))
+                        .map(NodeStatus::getNodeId)
                         .toList(),
                 tablets.size(),
                 (int) tablets.stream()
-                        .filter(tablet -> !tablet.leaderNodeId().isEmpty())
+                        .filter(tablet -> !tablet.getLeaderNodeId().isEmpty())
                         .count());
     }
 
+    /** Returns the ids of the nodes that still warm up. */
+    public static List<String> warmingUp(ListNodesResponse cluster) {
+        return cluster.getNodesList().stream()
+                .filter(NodeStatus::getWarmingUp)
+                .map(NodeStatus::getNodeId)
+                .toList();
+    }
+
     /** After a restore or a replacement, a tablet has fewer than three replicas until other nodes have copied it. */
-    private static boolean isNeeded(ClusterInfo.Node node, List<TabletInfo> tablets) {
+    private static boolean isNeeded(NodeStatus node, List<TabletStatus> tablets) {
         return tablets.stream()
-                .map(TabletInfo::replicas)
+                .map(TabletStatus::getReplicasList)
                 .filter(replicas -> !replicas.isEmpty()
                         && replicas.size()
-                                < Math.min(3, tablets.get(0).replicas().size()))
-                .anyMatch(replicas ->
-                        replicas.stream().noneMatch(replica -> replica.nodeId().equals(node.nodeId())));
+                                < Math.min(3, tablets.get(0).getReplicasList().size()))
+                .anyMatch(replicas -> replicas.stream()
+                        .noneMatch(replica -> replica.getNodeId().equals(node.getNodeId())));
     }
 
     /** Number of tablets of which a reachable node has no replica. */
-    static long replicasLacking(ClusterInfo.Node node, List<TabletInfo> tablets) {
+    static long replicasLacking(NodeStatus node, List<TabletStatus> tablets) {
         return tablets.stream()
-                .flatMap(tablet -> tablet.replicas().stream())
-                .filter(replica -> replica.nodeId().equals(node.nodeId()) && !replica.reachable())
+                .flatMap(tablet -> tablet.getReplicasList().stream())
+                .filter(replica -> replica.getNodeId().equals(node.getNodeId()) && !replica.getReachable())
                 .count();
     }
 

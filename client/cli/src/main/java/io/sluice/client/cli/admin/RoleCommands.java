@@ -1,12 +1,12 @@
 package io.sluice.client.cli.admin;
 
-import io.sluice.client.RoleClient.Grant;
-import io.sluice.client.RoleClient.Role;
+import io.sluice.api.v1.CreateRoleRequest;
+import io.sluice.api.v1.DeleteRoleRequest;
+import io.sluice.api.v1.RoleInfo;
+import io.sluice.api.v1.RoleServiceGrpc;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +56,18 @@ public final class RoleCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                Role role = client.roles()
-                        .create(scope.account, name, new Grant(issuer, subjects, scope.actions, scope.resources));
-                out.print(() -> object(role), role::arn);
+                var request = CreateRoleRequest.newBuilder()
+                        .setAccount(scope.account)
+                        .setName(name)
+                        .setIssuer(issuer)
+                        .addAllSubjects(subjects)
+                        .addAllActions(scope.actions)
+                        .addAllResources(scope.resources)
+                        .build();
+                RoleInfo role = client.services()
+                        .call(RoleServiceGrpc.getCreateRoleMethod(), request)
+                        .getRole();
+                out.print(() -> object(role), role::getArn);
             });
         }
     }
@@ -71,7 +80,9 @@ public final class RoleCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                List<Role> roles = client.roles().list();
+                List<RoleInfo> roles = client.services()
+                        .call(RoleServiceGrpc.getListRolesMethod())
+                        .getRolesList();
                 out.print(
                         () -> Map.of(
                                 "roles",
@@ -94,33 +105,32 @@ public final class RoleCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                client.roles().delete(role);
+                var request = DeleteRoleRequest.newBuilder().setName(role).build();
+                client.services().call(RoleServiceGrpc.getDeleteRoleMethod(), request);
                 out.print(() -> Map.of("role", role), () -> "deleted " + role + "\n" + KeyCommands.WORK_GOES_ON);
             });
         }
     }
 
-    private static List<String> row(Role role) {
+    private static List<String> row(RoleInfo role) {
         return List.of(
-                role.arn(),
-                role.grant().issuer(),
-                String.join(",", role.grant().subjects()),
-                String.join(",", role.grant().actions()),
-                String.join(",", role.grant().resources()),
-                role.lastUsed()
-                        .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
-                        .orElse("never"));
+                role.getArn(),
+                role.getIssuer(),
+                String.join(",", role.getSubjectsList()),
+                String.join(",", role.getActionsList()),
+                String.join(",", role.getResourcesList()),
+                KeyCommands.timeInTable(role.getLastUsedTimestamp()));
     }
 
-    private static Map<String, Object> object(Role role) {
+    private static Map<String, Object> object(RoleInfo role) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("arn", role.arn());
-        object.put("issuer", role.grant().issuer());
-        object.put("subjects", role.grant().subjects());
-        object.put("actions", role.grant().actions());
-        object.put("resources", role.grant().resources());
-        object.put("created", role.created().toString());
-        object.put("last_used", role.lastUsed().map(Instant::toString).orElse(""));
+        object.put("arn", role.getArn());
+        object.put("issuer", role.getIssuer());
+        object.put("subjects", role.getSubjectsList());
+        object.put("actions", role.getActionsList());
+        object.put("resources", role.getResourcesList());
+        object.put("created", KeyCommands.timeInJson(role.getCreatedTimestamp()));
+        object.put("last_used", KeyCommands.timeInJson(role.getLastUsedTimestamp()));
         return object;
     }
 }

@@ -1,15 +1,20 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.BackupServiceGrpc;
 import io.sluice.api.v1.DescribeRestoreResponse;
-import io.sluice.client.ClusterInfo;
-import io.sluice.client.EncryptionClient;
-import io.sluice.client.TabletInfo;
-import io.sluice.client.TierClient;
+import io.sluice.api.v1.DescribeTierResponse;
+import io.sluice.api.v1.EncryptionKeyStatus;
+import io.sluice.api.v1.EncryptionServiceGrpc;
+import io.sluice.api.v1.ListNodesResponse;
+import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.ReplicaStatus;
+import io.sluice.api.v1.TabletStatus;
+import io.sluice.api.v1.TierServiceGrpc;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.Sizes;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,9 +33,6 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static final long CLOCK_MILLIS_SHOWN = 500;
 
-    /** Nodes that understand this format can describe their tier. */
-    private static final int TIER_FORMAT = 10;
-
     /** Nodes that understand this format can describe a restore. */
     private static final int RESTORE_FORMAT = 16;
 
@@ -46,27 +48,27 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return cluster.call((client, out) -> {
-            ClusterInfo nodes = client.admin().cluster();
-            List<TabletInfo> tablets = client.admin().tablets();
+            ListNodesResponse nodes = client.services().call(AdminServiceGrpc.getListNodesMethod());
+            List<TabletStatus> tablets = client.services()
+                    .call(AdminServiceGrpc.getListTabletsMethod())
+                    .getTabletsList();
             Readiness readiness = Readiness.of(nodes, tablets);
-            PlacementView placement = PlacementView.read(client, nodes);
-            List<EncryptionClient.Key> keys =
-                    PlacementView.isUnderstood(nodes) ? client.encryption().keys() : List.of();
-            TierClient.Info tier =
-                    nodes.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= TIER_FORMAT)
-                            ? client.tier().describe()
-                            : new TierClient.Info("", "", "", List.of(), List.of());
-            DescribeRestoreResponse restore =
-                    nodes.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= RESTORE_FORMAT)
-                            ? client.restore().describe()
-                            : DescribeRestoreResponse.getDefaultInstance();
+            PlacementView placement = PlacementView.read(client);
+            List<EncryptionKeyStatus> keys = client.services()
+                    .call(EncryptionServiceGrpc.getListEncryptionKeysMethod())
+                    .getKeysList();
+            DescribeTierResponse tier = client.services().call(TierServiceGrpc.getDescribeTierMethod());
+            DescribeRestoreResponse restore = nodes.getNodesList().stream()
+                            .allMatch(node -> !node.getReachable() || node.getFormat() >= RESTORE_FORMAT)
+                    ? client.services().call(BackupServiceGrpc.getDescribeRestoreMethod())
+                    : DescribeRestoreResponse.getDefaultInstance();
             String paused = BackupCommands.Resume.advice(restore);
             String sealing = restore.getSealingProblem().isEmpty()
                     ? ""
                     : "\n\nwrong sealing file: " + restore.getSealingProblem();
             out.print(
                     () -> withSealingProblem(object(nodes, tablets, placement, keys, tier, !paused.isEmpty()), restore),
-                    () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
+                    () -> "cluster " + nodes.getClusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + unfitNodes(nodes)
                             + freeSpace(nodes) + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets)
@@ -84,8 +86,8 @@ public final class StatusCommand implements Callable<Integer> {
         return status;
     }
 
-    private static String aws(ClusterInfo cluster) {
-        return switch (cluster.awsAccess()) {
+    private static String aws(ListNodesResponse cluster) {
+        return switch (cluster.getAwsAccess()) {
             case "" -> "";
             case "DEVELOPMENT" -> "\naccess: development mode, accepts any credentials or none, on loopback only";
             default -> "\naccess: requires access keys, see sluice key list";
@@ -101,90 +103,96 @@ public final class StatusCommand implements Callable<Integer> {
                         + " and log explain what to do";
     }
 
-    private static String unfitNodes(ClusterInfo cluster) {
-        return cluster.nodes().stream()
-                .filter(node -> !node.unfitToLead().isEmpty())
-                .map(node ->
-                        "\n\n" + node.nodeId() + " leads only where no other node can, because " + node.unfitToLead())
+    private static String unfitNodes(ListNodesResponse cluster) {
+        return cluster.getNodesList().stream()
+                .filter(node -> !node.getUnfitToLead().isEmpty())
+                .map(node -> "\n\n" + node.getNodeId() + " leads only where no other node can, because "
+                        + node.getUnfitToLead())
                 .collect(Collectors.joining());
     }
 
-    private static String freeSpace(ClusterInfo cluster) {
-        String amounts = cluster.nodes().stream()
-                .filter(node -> node.disk().freeBytes() > 0 && !node.disk().isLow())
-                .map(node -> node.nodeId() + " " + Sizes.rounded(node.disk().freeBytes()))
+    private static String freeSpace(ListNodesResponse cluster) {
+        String amounts = cluster.getNodesList().stream()
+                .filter(node -> node.getDiskFreeBytes() > 0 && !isLow(node))
+                .map(node -> node.getNodeId() + " " + Sizes.rounded(node.getDiskFreeBytes()))
                 .collect(Collectors.joining(", "));
         return amounts.isEmpty() ? "" : "\n\nroom on disk: " + amounts;
     }
 
-    private static String lowDisks(ClusterInfo cluster) {
-        String amounts = cluster.nodes().stream()
-                .filter(node -> node.disk().isLow())
-                .map(node -> node.nodeId() + " has " + Sizes.rounded(node.disk().freeBytes()) + " free"
-                        + (node.disk().full() ? " and takes no new data" : ""))
+    private static String lowDisks(ListNodesResponse cluster) {
+        String amounts = cluster.getNodesList().stream()
+                .filter(node -> isLow(node))
+                .map(node -> node.getNodeId() + " has " + Sizes.rounded(node.getDiskFreeBytes()) + " free"
+                        + (node.getDiskLow() ? " and takes no new data" : ""))
                 .collect(Collectors.joining(", "));
         return amounts.isEmpty()
                 ? ""
                 : "\n\ndisk space is low: " + amounts + "; 'sluice largest' shows what fills the disks";
     }
 
-    private static String garbage(ClusterInfo cluster) {
-        String amounts = cluster.nodes().stream()
-                .filter(node -> node.garbageBytes() >> 20 > 0)
-                .map(node -> node.nodeId() + " " + (node.garbageBytes() >> 20) + " MiB")
+    /** Whether its disk is full, or has less than 1 GiB or 5 % free, as in the alert {@code SluiceDiskLow}. */
+    private static boolean isLow(NodeStatus node) {
+        long total = node.getDiskBytes();
+        return node.getDiskLow() || (total > 0 && node.getDiskFreeBytes() < Math.max(1L << 30, total / 20));
+    }
+
+    private static String garbage(ListNodesResponse cluster) {
+        String amounts = cluster.getNodesList().stream()
+                .filter(node -> node.getGarbageBytes() >> 20 > 0)
+                .map(node -> node.getNodeId() + " " + (node.getGarbageBytes() >> 20) + " MiB")
                 .collect(Collectors.joining(", "));
         return amounts.isEmpty() ? "" : "\n\ngarbage, which a node frees when its disk is low: " + amounts;
     }
 
-    private static String upgradeAdvice(ClusterInfo cluster, List<TabletInfo> tablets) {
-        int inForce = tablets.stream().mapToInt(TabletInfo::format).max().orElse(0);
-        return inForce > 0 && cluster.nodes().stream().allMatch(node -> node.format() > inForce)
+    private static String upgradeAdvice(ListNodesResponse cluster, List<TabletStatus> tablets) {
+        int inForce = tablets.stream().mapToInt(TabletStatus::getFormat).max().orElse(0);
+        return inForce > 0 && cluster.getNodesList().stream().allMatch(node -> node.getFormat() > inForce)
                 ? "\n\nall nodes are upgraded; 'sluice cluster finalize' enables the new features and ends the way back"
                 : "";
     }
 
-    private static String nodes(ClusterInfo cluster, Readiness readiness) {
+    private static String nodes(ListNodesResponse cluster, Readiness readiness) {
         return Output.table(
                 List.of("NODE", "STATE", "GRPC", "HTTP", "LEADERS", "REPLICAS", "UPTIME", "CLOCK", "VERSION", "FORMAT"),
-                cluster.nodes().stream()
+                cluster.getNodesList().stream()
                         .map(node -> List.of(
-                                node.nodeId(),
+                                node.getNodeId(),
                                 state(node, readiness),
-                                node.grpcAddress(),
-                                node.httpAddress(),
-                                Integer.toString(node.tabletsLed()),
-                                Integer.toString(node.tabletsHeld()),
-                                node.reachable() ? uptime(node.uptime().toSeconds()) : "-",
-                                node.reachable() ? clock(node.clockDifference()) : "-",
-                                node.version(),
-                                format(node.format())))
+                                node.getGrpcAddress(),
+                                node.getHttpAddress(),
+                                Integer.toString(node.getTabletsLed()),
+                                Integer.toString(node.getTabletsHeld()),
+                                node.getReachable() ? uptime(node.getUptimeMillis() / 1000) : "-",
+                                node.getReachable() ? clock(node.getClockDifferenceMillis()) : "-",
+                                node.getVersion(),
+                                format(node.getFormat())))
                         .toList());
     }
 
-    private static String state(ClusterInfo.Node node, Readiness readiness) {
-        if (!node.reachable()) {
+    private static String state(NodeStatus node, Readiness readiness) {
+        if (!node.getReachable()) {
             return "unreachable";
         }
-        if (readiness.incomplete().contains(node.nodeId())) {
+        if (readiness.incomplete().contains(node.getNodeId())) {
             return "incomplete";
         }
-        if (node.draining()) {
+        if (node.getDraining()) {
             return "draining";
         }
-        if (!node.slowDisk().isEmpty()) {
+        if (!node.getSlowDisk().isEmpty()) {
             return "slow";
         }
-        if (!node.unfitToLead().isEmpty()) {
+        if (!node.getUnfitToLead().isEmpty()) {
             return "unfit";
         }
-        return node.warmingUp() ? "warming" : "up";
+        return node.getWarmingUp() ? "warming" : "up";
     }
 
     /** Small differences are normal and shown as {@code ok}. */
-    private static String clock(Duration difference) {
-        return difference.abs().toMillis() < CLOCK_MILLIS_SHOWN
+    private static String clock(long differenceMillis) {
+        return Math.abs(differenceMillis) < CLOCK_MILLIS_SHOWN
                 ? "ok"
-                : String.format(Locale.ROOT, "%+.1f s", difference.toMillis() / 1000.0);
+                : String.format(Locale.ROOT, "%+.1f s", differenceMillis / 1000.0);
     }
 
     private static String uptime(long seconds) {
@@ -194,21 +202,21 @@ public final class StatusCommand implements Callable<Integer> {
         return seconds < 3600 ? seconds / 60 + " min" : seconds / 3600 + " h " + seconds % 3600 / 60 + " min";
     }
 
-    private static String tablets(List<TabletInfo> tablets) {
+    private static String tablets(List<TabletStatus> tablets) {
         return Output.table(
                 List.of("TABLET", "LEADER", "TERM", "RESOURCES", "COMMITTED", "FORMAT", "REPLICAS (ENTRIES BEHIND)"),
                 tablets.stream()
                         .map(tablet -> List.of(
-                                tablet.tabletId() == 0 ? "0 (catalog)" : Integer.toString(tablet.tabletId()),
-                                tablet.leaderNodeId().isEmpty() ? "none" : tablet.leaderNodeId(),
-                                Long.toString(tablet.term()),
-                                Long.toString(tablet.resources()),
-                                Long.toString(tablet.replicas().stream()
-                                        .mapToLong(TabletInfo.Replica::commitIndex)
+                                tablet.getTabletId() == 0 ? "0 (catalog)" : Integer.toString(tablet.getTabletId()),
+                                tablet.getLeaderNodeId().isEmpty() ? "none" : tablet.getLeaderNodeId(),
+                                Long.toString(tablet.getTerm()),
+                                Long.toString(tablet.getResources()),
+                                Long.toString(tablet.getReplicasList().stream()
+                                        .mapToLong(ReplicaStatus::getCommitIndex)
                                         .max()
                                         .orElse(0)),
-                                format(tablet.format()),
-                                tablet.replicas().stream()
+                                format(tablet.getFormat()),
+                                tablet.getReplicasList().stream()
                                         .map(StatusCommand::replica)
                                         .collect(Collectors.joining("  "))))
                         .toList());
@@ -218,24 +226,27 @@ public final class StatusCommand implements Callable<Integer> {
         return format == 0 ? "-" : Integer.toString(format);
     }
 
-    private static String replica(TabletInfo.Replica replica) {
-        return replica.nodeId() + ":" + (replica.reachable() ? Long.toString(replica.lagEntries()) : "unreachable");
+    private static String replica(ReplicaStatus replica) {
+        return replica.getNodeId() + ":"
+                + (replica.getReachable() ? Long.toString(replica.getLagEntries()) : "unreachable");
     }
 
     private static Map<String, Object> object(
-            ClusterInfo cluster,
-            List<TabletInfo> tablets,
+            ListNodesResponse cluster,
+            List<TabletStatus> tablets,
             PlacementView placement,
-            List<EncryptionClient.Key> keys,
-            TierClient.Info tier,
+            List<EncryptionKeyStatus> keys,
+            DescribeTierResponse tier,
             boolean pausedByRestore) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("cluster_id", cluster.clusterId());
-        object.put("aws_access", cluster.awsAccess());
+        object.put("cluster_id", cluster.getClusterId());
+        object.put("aws_access", cluster.getAwsAccess());
         object.put("ready", Readiness.of(cluster, tablets).ready());
-        object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
+        object.put(
+                "nodes",
+                cluster.getNodesList().stream().map(StatusCommand::object).toList());
         object.put("paused_by_restore", pausedByRestore);
-        object.put("warming_up", cluster.warmingUp());
+        object.put("warming_up", Readiness.warmingUp(cluster));
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
         object.put("placement", placement.object());
         object.put("encryption_keys", EncryptionCommands.objects(keys));
@@ -243,51 +254,51 @@ public final class StatusCommand implements Callable<Integer> {
         return object;
     }
 
-    private static Map<String, Object> object(ClusterInfo.Node node) {
+    private static Map<String, Object> object(NodeStatus node) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("node_id", node.nodeId());
-        object.put("grpc_address", node.grpcAddress());
-        object.put("http_address", node.httpAddress());
-        object.put("peer_address", node.peerAddress());
-        object.put("reachable", node.reachable());
-        object.put("draining", node.draining());
-        object.put("tablets_led", node.tabletsLed());
-        object.put("tablets_held", node.tabletsHeld());
-        object.put("uptime_ms", node.uptime().toMillis());
-        object.put("version", node.version());
-        object.put("format", node.format());
-        object.put("clock_difference_ms", node.clockDifference().toMillis());
-        object.put("slow_disk", node.slowDisk());
-        object.put("unfit_to_lead", node.unfitToLead());
-        object.put("garbage_bytes", node.garbageBytes());
-        object.put("disk_free_bytes", node.disk().freeBytes());
-        object.put("disk_bytes", node.disk().totalBytes());
-        object.put("disk_full", node.disk().full());
+        object.put("node_id", node.getNodeId());
+        object.put("grpc_address", node.getGrpcAddress());
+        object.put("http_address", node.getHttpAddress());
+        object.put("peer_address", node.getPeerAddress());
+        object.put("reachable", node.getReachable());
+        object.put("draining", node.getDraining());
+        object.put("tablets_led", node.getTabletsLed());
+        object.put("tablets_held", node.getTabletsHeld());
+        object.put("uptime_ms", node.getUptimeMillis());
+        object.put("version", node.getVersion());
+        object.put("format", node.getFormat());
+        object.put("clock_difference_ms", node.getClockDifferenceMillis());
+        object.put("slow_disk", node.getSlowDisk());
+        object.put("unfit_to_lead", node.getUnfitToLead());
+        object.put("garbage_bytes", node.getGarbageBytes());
+        object.put("disk_free_bytes", node.getDiskFreeBytes());
+        object.put("disk_bytes", node.getDiskBytes());
+        object.put("disk_full", node.getDiskLow());
         return object;
     }
 
-    private static Map<String, Object> object(TabletInfo tablet) {
+    private static Map<String, Object> object(TabletStatus tablet) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("tablet_id", tablet.tabletId());
-        object.put("leader_node_id", tablet.leaderNodeId());
-        object.put("term", tablet.term());
-        object.put("resources", tablet.resources());
-        object.put("format", tablet.format());
+        object.put("tablet_id", tablet.getTabletId());
+        object.put("leader_node_id", tablet.getLeaderNodeId());
+        object.put("term", tablet.getTerm());
+        object.put("resources", tablet.getResources());
+        object.put("format", tablet.getFormat());
         object.put(
                 "replicas",
-                tablet.replicas().stream().map(StatusCommand::object).toList());
+                tablet.getReplicasList().stream().map(StatusCommand::object).toList());
         return object;
     }
 
-    private static Map<String, Object> object(TabletInfo.Replica replica) {
+    private static Map<String, Object> object(ReplicaStatus replica) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("node_id", replica.nodeId());
-        object.put("reachable", replica.reachable());
-        object.put("role", replica.role());
-        object.put("commit_index", replica.commitIndex());
-        object.put("applied_index", replica.appliedIndex());
-        object.put("snapshot_index", replica.snapshotIndex());
-        object.put("lag_entries", replica.lagEntries());
+        object.put("node_id", replica.getNodeId());
+        object.put("reachable", replica.getReachable());
+        object.put("role", replica.getRole());
+        object.put("commit_index", replica.getCommitIndex());
+        object.put("applied_index", replica.getAppliedIndex());
+        object.put("snapshot_index", replica.getSnapshotIndex());
+        object.put("lag_entries", replica.getLagEntries());
         return object;
     }
 }

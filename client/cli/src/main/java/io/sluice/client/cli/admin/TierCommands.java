@@ -1,8 +1,14 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.api.v1.CheckTierRequest;
+import io.sluice.api.v1.DeleteTierHoldRequest;
+import io.sluice.api.v1.DescribeTierResponse;
+import io.sluice.api.v1.DetachTierRequest;
 import io.sluice.api.v1.TierHold;
+import io.sluice.api.v1.TierProgress;
+import io.sluice.api.v1.TierServiceGrpc;
+import io.sluice.client.ServiceClient;
 import io.sluice.client.SluiceClient;
-import io.sluice.client.TierClient;
 import io.sluice.client.backup.TierMove;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
@@ -18,9 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,33 +53,38 @@ public final class TierCommands {
     private TierCommands() {}
 
     /** Empty for a cluster without a tier. */
-    static String summary(TierClient.Info tier) {
+    static String summary(DescribeTierResponse tier) {
         return Stream.of(
-                        Stream.of("Tier: " + tier.location())
-                                .filter(line -> !tier.location().isEmpty()),
-                        tier.notices().stream().map(notice -> "  note: " + notice),
-                        tier.problems().stream().map(problem -> "  problem on " + problem))
+                        Stream.of("Tier: " + tier.getLocation())
+                                .filter(line -> !tier.getLocation().isEmpty()),
+                        tier.getNoticesList().stream().map(notice -> "  note: " + notice),
+                        tier.getProblemsList().stream().map(problem -> "  problem on " + problem))
                 .flatMap(lines -> lines)
                 .collect(Collectors.joining("\n"));
     }
 
-    static Map<String, Object> object(TierClient.Info tier) {
-        return Fields.of("location", tier.location(), "problems", tier.problems(), "notices", tier.notices());
+    static Map<String, Object> object(DescribeTierResponse tier) {
+        return Fields.of(
+                "location", tier.getLocation(), "problems", tier.getProblemsList(), "notices", tier.getNoticesList());
     }
 
-    private static int work(Cluster cluster, String verb, BiConsumer<TierClient, Consumer<TierClient.Step>> work) {
+    /** @param step has a node work for a few seconds, from a token on */
+    private static int work(Cluster cluster, String verb, BiFunction<ServiceClient, String, TierProgress> step) {
         return cluster.call(CALL, (client, out) -> {
-            LongAdder objects = new LongAdder();
-            LongAdder bytes = new LongAdder();
-            LongAdder bad = new LongAdder();
-            work.accept(client.tier(), step -> {
-                objects.add(step.objects());
-                bytes.add(step.bytes());
-                bad.add(step.problems().size());
-                step.problems().forEach(cluster.err()::println);
-                cluster.err().println((bytes.sum() >> 20) + " MiB " + verb);
-            });
-            return print(out, verb, objects.sum(), bad.sum());
+            long objects = 0;
+            long bytes = 0;
+            long bad = 0;
+            String token = "";
+            do {
+                TierProgress progress = step.apply(client.services(), token);
+                objects += progress.getObjects();
+                bytes += progress.getBytes();
+                bad += progress.getProblemsCount();
+                progress.getProblemsList().forEach(cluster.err()::println);
+                cluster.err().println((bytes >> 20) + " MiB " + verb);
+                token = progress.getNextToken();
+            } while (!token.isEmpty());
+            return print(out, verb, objects, bad);
         });
     }
 
@@ -98,10 +107,10 @@ public final class TierCommands {
         @Override
         public Integer call() {
             return cluster.call((client, out) -> {
-                TierClient.Info tier = client.tier().describe();
+                DescribeTierResponse tier = client.services().call(TierServiceGrpc.getDescribeTierMethod());
                 out.print(
                         () -> object(tier), () -> summary(tier).isEmpty() ? "tier.location is not set" : summary(tier));
-                return tier.problems().isEmpty() ? ExitCode.OK : ExitCode.CONDITION;
+                return tier.getProblemsList().isEmpty() ? ExitCode.OK : ExitCode.CONDITION;
             });
         }
     }
@@ -116,7 +125,11 @@ public final class TierCommands {
 
         @Override
         public Integer call() {
-            return work(cluster, "checked", TierClient::check);
+            return work(cluster, "checked", (services, token) -> {
+                var request = CheckTierRequest.newBuilder().setNextToken(token).build();
+                return services.call(TierServiceGrpc.getCheckTierMethod(), request)
+                        .getProgress();
+            });
         }
     }
 
@@ -130,7 +143,11 @@ public final class TierCommands {
 
         @Override
         public Integer call() {
-            return work(cluster, "copied", TierClient::detach);
+            return work(cluster, "copied", (services, token) -> {
+                var request = DetachTierRequest.newBuilder().setNextToken(token).build();
+                return services.call(TierServiceGrpc.getDetachTierMethod(), request)
+                        .getProgress();
+            });
         }
     }
 
@@ -158,13 +175,13 @@ public final class TierCommands {
         }
 
         private int move(SluiceClient client, Output out) throws IOException, InterruptedException {
-            TierClient.Info tier = client.tier().describe();
-            if (tier.location().isEmpty()) {
+            DescribeTierResponse tier = client.services().call(TierServiceGrpc.getDescribeTierMethod());
+            if (tier.getLocation().isEmpty()) {
                 throw new IOException("tier.location is not set");
             }
             try (ObjectStore from = ObjectStore.open(
-                            Objects.requireNonNullElse(source, tier.location()),
-                            Optional.of(tier.s3Endpoint())
+                            Objects.requireNonNullElse(source, tier.getLocation()),
+                            Optional.of(tier.getS3Endpoint())
                                     .filter(url -> !url.isEmpty())
                                     .map(URI::create));
                     ObjectStore to = ObjectStore.open(target.name(), target.endpoint())) {
@@ -190,7 +207,9 @@ public final class TierCommands {
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
                 List<Map<String, Object>> holds =
-                        client.tier().holds().stream().map(Holds::fields).toList();
+                        client.services().call(TierServiceGrpc.getListTierHoldsMethod()).getHoldsList().stream()
+                                .map(Holds::fields)
+                                .toList();
                 out.print(
                         () -> Map.of("holds", holds),
                         () -> Output.table(
@@ -226,7 +245,8 @@ public final class TierCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                client.tier().release(hold);
+                var request = DeleteTierHoldRequest.newBuilder().setName(hold).build();
+                client.services().call(TierServiceGrpc.getDeleteTierHoldMethod(), request);
                 out.print(() -> Map.of("released", hold), () -> "released " + hold);
             });
         }
@@ -244,7 +264,7 @@ public final class TierCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                client.tier().accept();
+                client.services().call(TierServiceGrpc.getAcceptTierMethod());
                 out.print(
                         () -> Map.of("accepted", true),
                         () -> "accepted; 'sluice tier check' lists what the store lacks");

@@ -1,7 +1,7 @@
 package io.sluice.client.cli.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.client.DefinitionClient;
+import io.sluice.api.v1.CheckDefinitionResponse;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.QueueLimits;
 import java.util.List;
@@ -17,8 +17,8 @@ final class Attributes {
     static final String POLICY = "Policy";
 
     private final Map<String, String> wanted = new TreeMap<>();
-    private final Function<Map<String, String>, DefinitionClient.Valid> check;
-    private final DefinitionClient.Valid valid;
+    private final Function<Map<String, String>, CheckDefinitionResponse> check;
+    private final CheckDefinitionResponse valid;
 
     /** @param policy gets the file's policy, if it names one, and returns the one to set */
     Attributes(
@@ -26,7 +26,7 @@ final class Attributes {
             YamlValue resource,
             Map<String, String> implied,
             UnaryOperator<Optional<String>> policy,
-            Function<Map<String, String>, DefinitionClient.Valid> check) {
+            Function<Map<String, String>, CheckDefinitionResponse> check) {
         this.check = check;
         List<YamlValue> given = resource.member("attributes").members();
         wanted.putAll(implied);
@@ -49,7 +49,7 @@ final class Attributes {
     }
 
     String identifier() {
-        return valid.identifier();
+        return valid.getIdentifier();
     }
 
     /** Those that the resource does not have yet. The cluster may show a value otherwise than it was written. */
@@ -68,9 +68,9 @@ final class Attributes {
         other.remove(name, "");
         try {
             return check.apply(other)
-                    .attributes()
+                    .getAttributesMap()
                     .getOrDefault(name, "")
-                    .equals(valid.attributes().getOrDefault(name, ""));
+                    .equals(valid.getAttributesMap().getOrDefault(name, ""));
         } catch (SluiceException.Rejected conflicts) {
             return false;
         }

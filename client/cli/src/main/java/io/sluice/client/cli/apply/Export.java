@@ -125,8 +125,7 @@ record Export(SluiceClient client, Omissions omissions) {
 
     static Map<String, String> ofNewTopic(SluiceClient client, String name) {
         return client.definitions()
-                .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of())
-                .attributes();
+                .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of()).getAttributesMap();
     }
 
     private Map<String, Object> topic(String name, Map<String, Set<?>> exported) {

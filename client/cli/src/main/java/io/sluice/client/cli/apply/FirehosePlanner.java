@@ -154,6 +154,6 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas, Se
         return plan.client()
                 .definitions()
                 .checkStream(stream.text(), 1, Map.of())
-                .identifier();
+                .getIdentifier();
     }
 }

@@ -21,7 +21,7 @@ record Home(String account, String region) {
     static Home of(SluiceClient client) {
         String[] arn = client.definitions()
                 .checkQueue("any", Map.of(), Map.of())
-                .identifier()
+                .getIdentifier()
                 .split(":", -1);
         return new Home(arn[4], arn[3]);
     }

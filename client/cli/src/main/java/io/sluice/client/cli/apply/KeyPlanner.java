@@ -1,8 +1,10 @@
 package io.sluice.client.cli.apply;
 
+import io.sluice.api.v1.AccessKeyInfo;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.CreateAccessKeyRequest;
 import io.sluice.client.AccessCredentials;
-import io.sluice.client.AccessKeyClient;
-import io.sluice.client.AccessKeyInfo;
+import io.sluice.client.cli.admin.KeyCommands;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Plans the section {@code keys}. The secret of a key that exists cannot be compared. */
-record KeyPlanner(Plan plan, AccessKeyClient keys, Secrets secrets) {
+record KeyPlanner(Plan plan, Secrets secrets) {
 
     void addAll(YamlValue section) {
-        List<AccessKeyInfo> existing = section.members().isEmpty() ? List.of() : keys.list();
+        List<AccessKeyInfo> existing = section.members().isEmpty() ? List.of() : KeyCommands.list(plan.client());
         Set<String> ids = new HashSet<>();
         for (YamlValue key : section.members()) {
             key.allowOnly("id", "secret", "secretFile", "account", "allow", "on");
@@ -22,7 +24,7 @@ record KeyPlanner(Plan plan, AccessKeyClient keys, Secrets secrets) {
             add(
                     key,
                     existing.stream()
-                            .filter(one -> one.keyId().equals(secrets.expanded(id)))
+                            .filter(one -> one.getKeyId().equals(secrets.expanded(id)))
                             .findFirst());
         }
     }
@@ -33,19 +35,26 @@ record KeyPlanner(Plan plan, AccessKeyClient keys, Secrets secrets) {
         List<String> resources = patterns(key.member("on"), "*");
         AccessCredentials credentials =
                 key.blame(() -> new AccessCredentials(secrets.expanded(key.member("id")), secrets.read(key)));
-        key.blame(
-                () -> plan.client().definitions().checkAccessKey(account, key.name(), actions, resources, credentials));
+        var request = CreateAccessKeyRequest.newBuilder()
+                .setAccount(account)
+                .setName(key.name())
+                .addAllActions(actions)
+                .addAllResources(resources)
+                .setKeyId(credentials.keyId())
+                .setSecret(credentials.secret())
+                .build();
+        key.blame(() -> plan.client().definitions().checkAccessKey(request));
         existing.ifPresentOrElse(
                 old -> key.require(
-                        old.name().equals(key.name())
-                                && old.actions().equals(actions)
-                                && old.resources().equals(resources)
-                                && (account.isEmpty() || old.account().equals(account)),
+                        old.getName().equals(key.name())
+                                && old.getActionsList().equals(actions)
+                                && old.getResourcesList().equals(resources)
+                                && (account.isEmpty() || old.getAccount().equals(account)),
                         "a key with this id and other settings exists; delete it first"),
                 () -> plan.add(
                         key,
                         "create key " + key.name(),
-                        () -> keys.create(account, key.name(), actions, resources, credentials)));
+                        () -> plan.client().services().call(AdminServiceGrpc.getCreateAccessKeyMethod(), request)));
     }
 
     private static List<String> patterns(YamlValue given, String usual) {

@@ -213,7 +213,7 @@ final class Plan {
         String name = nameOf(nameOrArn);
         queues.requireKnown(place, name);
         String arn = place.blame(() -> client.definitions().checkQueue(name, implied(name, "FifoQueue"), Map.of()))
-                .identifier();
+                .getIdentifier();
         place.require(
                 nameOrArn.equals(name) || nameOrArn.equals(arn),
                 "the ARN of that queue is " + arn + "; its name is enough");

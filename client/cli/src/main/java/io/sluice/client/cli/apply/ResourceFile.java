@@ -1,5 +1,6 @@
 package io.sluice.client.cli.apply;
 
+import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.CommandFailure;
@@ -94,7 +95,10 @@ public final class ResourceFile {
     /** In development mode everybody may ask. */
     private static boolean isInDevelopmentMode(SluiceClient client) {
         try {
-            return client.admin().cluster().awsAccess().equals("DEVELOPMENT");
+            return client.services()
+                    .call(AdminServiceGrpc.getListNodesMethod())
+                    .getAwsAccess()
+                    .equals("DEVELOPMENT");
         } catch (SluiceException.Rejected denied) {
             return false;
         }
@@ -135,7 +139,7 @@ public final class ResourceFile {
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
         new FirehosePlanner(plan, client.firehose(), root.member("schemas"), secrets).addAll(root.member("firehose"));
         new TopicPlanner(plan, client.topics(), secrets).addAll(root.member("topics"));
-        new KeyPlanner(plan, client.keys(), secrets).addAll(root.member("keys"));
+        new KeyPlanner(plan, secrets).addAll(root.member("keys"));
         new PipePlanner(plan, client.pipes(), secrets).addAll(root);
         warnings.forEach(warning -> options.err().println("warning: " + noEcho.hiddenIn(warning)));
         return plan;

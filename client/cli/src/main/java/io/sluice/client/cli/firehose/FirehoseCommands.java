@@ -104,7 +104,7 @@ public final class FirehoseCommands implements Runnable {
                                         ? ""
                                         : client.definitions()
                                                 .checkStream(stream, 1, Map.of())
-                                                .identifier())
+                                                .getIdentifier())
                         .build();
                 var created = stream.isEmpty() && from.equals("oldest")
                         ? client.firehose().create(request)

@@ -1,6 +1,7 @@
 package io.sluice.client.cli.local;
 
-import io.sluice.client.ClusterInfo;
+import io.sluice.api.v1.AdminServiceGrpc;
+import io.sluice.api.v1.ListNodesResponse;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.admin.Readiness;
@@ -89,10 +90,14 @@ final class StartWait {
 
     private String missing(SluiceClient client, int reachable, PrintWriter progress) {
         try {
-            ClusterInfo cluster = client.admin().cluster();
-            Readiness readiness = Readiness.of(cluster, client.admin().tablets());
+            ListNodesResponse cluster = client.services().call(AdminServiceGrpc.getListNodesMethod());
+            Readiness readiness = Readiness.of(
+                    cluster,
+                    client.services()
+                            .call(AdminServiceGrpc.getListTabletsMethod())
+                            .getTabletsList());
             return readiness.ready(reachable)
-                    ? warmingUp(awaitsWarmUp ? cluster.warmingUp() : List.of(), progress)
+                    ? warmingUp(awaitsWarmUp ? Readiness.warmingUp(cluster) : List.of(), progress)
                     : readiness.toString();
         } catch (SluiceException e) {
             return "no node tells the state of the tablets";

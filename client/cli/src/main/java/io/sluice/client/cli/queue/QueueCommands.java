@@ -1,6 +1,5 @@
 package io.sluice.client.cli.queue;
 
-import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.stream.PipeCommands;
 import io.sluice.client.cli.support.BodyText;
@@ -116,7 +115,7 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                     attributes.putIfAbsent("FifoQueue", "true");
                 }
                 if (dedicated) {
-                    tags.put(PlacementClient.DEDICATED_TAG, "true");
+                    tags.put(TagCommands.DEDICATED, "true");
                 }
                 String url = client.queues().createQueue(name, QueueLimits.plain(BodyText.settings(attributes)), tags);
                 out.print(() -> named(name, url), () -> url);

@@ -1,6 +1,5 @@
 package io.sluice.client.cli.stream;
 
-import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StreamInfo;
@@ -88,7 +87,7 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
         public Integer call() {
             return cluster.run((client, out) -> {
                 if (dedicated != 0) {
-                    tags.put(PlacementClient.DEDICATED_TAG, Integer.toString(dedicated));
+                    tags.put(TagCommands.DEDICATED, Integer.toString(dedicated));
                 }
                 client.streams().createStream(name, shards, tags);
                 out.print(() -> Fields.of("name", name, "shards", shards), () -> "created");

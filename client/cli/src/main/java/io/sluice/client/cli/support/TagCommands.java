@@ -15,6 +15,9 @@ import picocli.CommandLine.ParentCommand;
 
 /** Commands that add, remove and list the tags of a queue, a topic or a stream. */
 public final class TagCommands {
+    /** The tag that gives a new queue, topic or stream a number of tablets of its own. */
+    public static final String DEDICATED = "sluice:dedicated";
+
     private TagCommands() {}
 
     /** A command that has these as subcommands. */

@@ -1,6 +1,5 @@
 package io.sluice.client.cli.topic;
 
-import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicInfo;
 import io.sluice.client.cli.support.BodyText;
@@ -90,7 +89,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
                 if (dedicated) {
-                    tags.put(PlacementClient.DEDICATED_TAG, "true");
+                    tags.put(TagCommands.DEDICATED, "true");
                 }
                 String arn = client.topics().createTopic(name, BodyText.settings(attributes), tags);
                 out.print(() -> Fields.of("name", name, "arn", arn), () -> arn);

@@ -59,8 +59,7 @@ final class DemoTest {
         assertThat(LeaderKill.number("alpha")).isEqualTo("alpha");
         try (FakeCluster cluster = FakeCluster.start(3);
                 SluiceClient client = SluiceClient.builder(cluster.addresses()).build()) {
-            assertThat(LeaderKill.leader(client.admin(), cluster.node(3).address()))
-                    .isEqualTo(Optional.of("n3"));
+            assertThat(LeaderKill.leader(client, cluster.node(3).address())).isEqualTo(Optional.of("n3"));
         }
     }
 
