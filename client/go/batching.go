@@ -60,10 +60,10 @@ type Producer[E proto.Message, R any] struct {
 	client        *Client
 	promisesOrder bool
 	prepare       func(context.Context, E) (key string, err error)
-	call          func(context.Context, []*pending[E, R]) (batchMax int, err error) // sets each value or error
+	call          func(context.Context, []*pending[E, R]) error // sets each value or error
+	batchMax      int
 
 	mutex      sync.Mutex
-	batchMax   int
 	queues     [lanes][]*pending[E, R]
 	busy       [lanes]bool
 	filling    int
@@ -167,8 +167,8 @@ func (p *Producer[E, R]) laneOf(key string) int {
 func (p *Producer[E, R]) drain(lane int) {
 	throttles := 0
 	for batch := p.nextBatch(lane); len(batch) > 0; batch = p.nextBatch(lane) {
-		batchMax, throttled := p.send(batch)
-		p.settle(lane, batch, batchMax)
+		throttled := p.send(batch)
+		p.settle(lane, batch)
 		if throttles++; throttled {
 			pause(context.Background(), throttles)
 		} else {
@@ -194,14 +194,14 @@ func (p *Producer[E, R]) nextBatch(lane int) []*pending[E, R] {
 }
 
 // send sets the outcome of each entry. An invalid batch is sent again in halves, until the entry at fault is alone.
-func (p *Producer[E, R]) send(batch []*pending[E, R]) (batchMax int, throttled bool) {
+func (p *Producer[E, R]) send(batch []*pending[E, R]) (throttled bool) {
 	timeout := max(time.Until(batch[len(batch)-1].deadline), min(deadlineSpread, p.client.timeout))
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	for _, one := range batch {
 		one.err, one.again = errNotMentioned, false
 	}
-	batchMax, err := p.call(ctx, batch)
+	err := p.call(ctx, batch)
 	for _, one := range batch {
 		switch {
 		case len(batch) > 1 && isInvalidRequest(err):
@@ -212,14 +212,13 @@ func (p *Producer[E, R]) send(batch []*pending[E, R]) (batchMax int, throttled b
 			one.again, throttled = true, true
 		}
 	}
-	return batchMax, throttled
+	return throttled
 }
 
 // settle takes the waiting entries of a failed key away at once, before anyone can resume it.
-func (p *Producer[E, R]) settle(lane int, batch []*pending[E, R], batchMax int) {
+func (p *Producer[E, R]) settle(lane int, batch []*pending[E, R]) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	p.batchMax = cmp.Or(batchMax, p.batchMax)
 	var again []*pending[E, R]
 	failed, now := false, time.Now()
 	for _, one := range batch {

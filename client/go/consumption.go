@@ -130,7 +130,7 @@ func (c *consumption) take(response *apiv1.ConsumeResponse, failure *Error) {
 	c.quietTicks = 0
 	switch step := response.GetStep().(type) {
 	case *apiv1.ConsumeResponse_Started:
-		c.started, c.handling.returnsUnseen = true, step.Started.ReturnsUnseen
+		c.started = true
 	case *apiv1.ConsumeResponse_Messages:
 		c.failures, c.credit = 0, c.credit-len(step.Messages.Messages)
 		now := time.Now()
@@ -172,9 +172,8 @@ func (c *consumption) close() {
 	over := time.After(closingMax)
 	for closed := false; c.stream != nil; c.runEvents() {
 		if c.started && !closed {
-			if closed = true; c.handling.returnsUnseen {
-				open.requests.put(&apiv1.ConsumeRequest{Step: &apiv1.ConsumeRequest_Finish{Finish: &apiv1.ConsumeFinish{}}})
-			}
+			closed = true
+			open.requests.put(&apiv1.ConsumeRequest{Step: &apiv1.ConsumeRequest_Finish{Finish: &apiv1.ConsumeFinish{}}})
 			open.requests.put(nil)
 		}
 		select {

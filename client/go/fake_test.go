@@ -63,7 +63,7 @@ func (n *fakeNode) SendMessageBatch(
 		return nil, refusal(ctx, codes.InvalidArgument, "InvalidParameterValue")
 	}
 	n.stored = append(n.stored, request.Entries...)
-	response := &apiv1.SendMessageBatchResponse{MaxEntries: 100}
+	response := &apiv1.SendMessageBatchResponse{}
 	for _, entry := range request.Entries {
 		if entry.MessageBody != "omitted" {
 			response.Successful = append(response.Successful, &Sent{Id: entry.Id})
@@ -75,7 +75,7 @@ func (n *fakeNode) SendMessageBatch(
 // Consume pushes the messages of the test whatever its credit is, and confirms every request.
 func (n *fakeNode) Consume(call apiv1.QueueService_ConsumeServer) error {
 	_ = call.Send(&apiv1.ConsumeResponse{Step: &apiv1.ConsumeResponse_Started{
-		Started: &apiv1.ConsumeStarted{ReturnsUnseen: true},
+		Started: &apiv1.ConsumeStarted{},
 	}})
 	_ = call.Send(&apiv1.ConsumeResponse{Step: &apiv1.ConsumeResponse_Messages{
 		Messages: &apiv1.ConsumeMessages{Messages: n.pushed},

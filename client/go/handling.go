@@ -21,10 +21,9 @@ const (
 // handling has the rules of a worker, from the arrival of a message until it is settled. It belongs to one goroutine.
 type handling struct {
 	WorkOptions
-	settlements   settlements
-	returnsUnseen bool
-	held          map[*delivery]bool
-	running       int
+	settlements settlements
+	held        map[*delivery]bool
+	running     int
 
 	startHandler func(*delivery)
 	backlog      backlog
@@ -68,7 +67,7 @@ func (h *handling) receive(message *apiv1.Message, now time.Time) {
 		one.group = message.Attributes["MessageGroupId"]
 	}
 	h.held[one] = true
-	if h.isStopped() || h.returnsUnseen && h.backlog.mayOvertake(one) {
+	if h.isStopped() || h.backlog.mayOvertake(one) {
 		h.settle(one, step{kind: unseen})
 	} else {
 		h.waiting++
@@ -141,7 +140,7 @@ func (h *handling) tick(now time.Time) {
 	for one := range h.held {
 		if one.stage == running {
 			h.watchHandler(one, now)
-		} else if one.stage == waiting && h.returnsUnseen && now.Sub(one.since) > waitingMax {
+		} else if one.stage == waiting && now.Sub(one.since) > waitingMax {
 			h.giveBack(one)
 		}
 		switch {
@@ -154,15 +153,13 @@ func (h *handling) tick(now time.Time) {
 	}
 }
 
-// streamEnded gives waiting messages up and extends the others, because a node of release 0.1.0 returns them all.
+// streamEnded gives waiting messages up. The others keep their leases, and their extensions are due again.
 func (h *handling) streamEnded() {
 	h.settlements.streamEnded()
 	for one := range h.held {
-		if one.stage == waiting && h.returnsUnseen {
+		one.extending = false
+		if one.stage == waiting {
 			h.giveBack(one)
-		}
-		if one.stage != settling && !one.lost {
-			h.extend(one)
 		}
 	}
 }

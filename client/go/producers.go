@@ -21,8 +21,7 @@ type (
 	Put         = apiv1.PutRecordsResultEntry
 )
 
-// batchEntries is what every release accepts. Responses tell if this cluster takes more.
-const batchEntries = 10
+const batchEntries = 100
 
 var errNilEntry = errors.New("the entry is nil")
 
@@ -39,7 +38,7 @@ func (c *Client) Sender(queue string) *Producer[*Message, *Sent] {
 		}
 		return entry.MessageGroupId, nil
 	}
-	p.call = func(ctx context.Context, batch []*pending[*Message, *Sent]) (int, error) {
+	p.call = func(ctx context.Context, batch []*pending[*Message, *Sent]) error {
 		request := &apiv1.SendMessageBatchRequest{QueueUrl: queue, StopGroupAtFailure: true}
 		for i, one := range batch {
 			one.entry.Id = strconv.Itoa(i)
@@ -47,7 +46,7 @@ func (c *Client) Sender(queue string) *Producer[*Message, *Sent] {
 		}
 		response, err := c.Queues.SendMessageBatch(ctx, request)
 		assign(batch, response.GetSuccessful(), response.GetFailed())
-		return int(response.GetMaxEntries()), err
+		return err
 	}
 	return p
 }
@@ -63,7 +62,7 @@ func (c *Client) Publisher(topic string) *Producer[*Publication, *Published] {
 		entry.TraceHeader = cmp.Or(entry.TraceHeader, c.tracing.header(ctx))
 		return entry.MessageGroupId, nil
 	}
-	p.call = func(ctx context.Context, batch []*pending[*Publication, *Published]) (int, error) {
+	p.call = func(ctx context.Context, batch []*pending[*Publication, *Published]) error {
 		request := &apiv1.PublishBatchRequest{TopicArn: topic, StopGroupAtFailure: true}
 		for i, one := range batch {
 			one.entry.Id = strconv.Itoa(i)
@@ -71,7 +70,7 @@ func (c *Client) Publisher(topic string) *Producer[*Publication, *Published] {
 		}
 		response, err := c.Topics.PublishBatch(ctx, request)
 		assign(batch, response.GetSuccessful(), response.GetFailed())
-		return int(response.GetMaxEntries()), err
+		return err
 	}
 	return p
 }
@@ -79,7 +78,7 @@ func (c *Client) Publisher(topic string) *Producer[*Publication, *Published] {
 // Putter puts to one stream in batches, each key in order.
 func (c *Client) Putter(stream string) *Producer[*Record, *Put] {
 	p := &Producer[*Record, *Put]{client: c, batchMax: 500, promisesOrder: true, prepare: partitionKeyOf}
-	p.call = func(ctx context.Context, batch []*pending[*Record, *Put]) (int, error) {
+	p.call = func(ctx context.Context, batch []*pending[*Record, *Put]) error {
 		request := &apiv1.PutRecordsRequest{StreamName: stream}
 		for _, one := range batch {
 			request.Records = append(request.Records, one.entry)
@@ -90,7 +89,7 @@ func (c *Client) Putter(stream string) *Producer[*Record, *Put] {
 				batch[i].err = &Error{Code: put.ErrorCode, Message: put.ErrorMessage}
 			}
 		}
-		return 0, err
+		return err
 	}
 	return p
 }

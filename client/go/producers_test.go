@@ -39,7 +39,7 @@ func TestBatchesGrowToWhatTheNodeAllows(t *testing.T) {
 
 	must(t, sender.Flush(t.Context()))
 	equal(t, node.bodies(), numbers(250)...)
-	equal(t, []int{max(10, node.batches[0]), slices.Max(node.batches)}, 10, 100)
+	equal(t, []int{slices.Max(node.batches)}, 100)
 }
 
 func TestAnInvalidMessageFailsAloneInAStandardQueue(t *testing.T) {

@@ -130,7 +130,6 @@ func newRules() *rules {
 		one.cancel = func(cause error) { r.causes = append(r.causes, cause) }
 		r.started = append(r.started, one)
 	})
-	r.returnsUnseen = true
 	return r
 }
 
@@ -173,6 +172,16 @@ func TestAMessageThatWaitsForLongGoesToOtherWorkers(t *testing.T) {
 	r.push(messages("", "a", "b", "c"))
 	r.tick(r.began.Add(3 * time.Second))
 	equal(t, r.requests(), "[c] true 0")
+}
+
+func TestAnUnansweredExtensionIsRepeatedOnTheNextStream(t *testing.T) {
+	r := newRules()
+	r.push(messages("", "a"))
+	r.tick(r.began.Add(11 * time.Second))
+	r.requests()
+	r.streamEnded()
+	r.tick(r.began.Add(12 * time.Second))
+	equal(t, r.settlements.takeRequests()[0].GetExtend().GetReceiptHandles(), "a")
 }
 
 func TestALostLeaseCancelsItsHandlerAndIsNeverReleased(t *testing.T) {

@@ -41,7 +41,7 @@ class Producer[Entry: Message, Result](ABC):
     Thread-safe. After a fork, the child begins with an empty buffer, and the parent sends what it had.
     """
 
-    _batch_max = 10
+    _batch_max = 100
 
     def __init__(self, client: Client, name: str, *, buffer_bytes: int = 8 << 20) -> None:
         self._client = client

@@ -154,7 +154,7 @@ class Consumption:
         if isinstance(response, SluiceError):
             self._stream_ended(response)
         elif response.HasField("started"):
-            self._started, self._handling.returns_unseen = True, response.started.returns_unseen
+            self._started = True
         elif response.HasField("messages"):
             self._credit -= len(response.messages.messages)
             self._failures, now = 0, time.monotonic()
@@ -182,7 +182,7 @@ class Consumption:
             return
         while self._stream and not self._started and time.monotonic() < until:
             self._run_events(until)
-        if self._handling.returns_unseen:
+        if self._started:
             stream.send(api.ConsumeRequest(finish=api.ConsumeFinish()))
         stream.half_close()
         while self._stream and time.monotonic() < until:

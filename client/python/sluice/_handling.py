@@ -67,7 +67,6 @@ class Options:
 class Handling:
     def __init__(self, options: Options, start_handler: Callable[[Delivery], None]) -> None:
         self.settlements = Settlements()
-        self.returns_unseen = False
         self.held: dict[Delivery, None] = {}
         self.running = 0
         self._options, self._start_handler = options, start_handler
@@ -95,7 +94,7 @@ class Handling:
     def receive(self, message: api.Message, now: float) -> None:
         delivery = Delivery(message, now, self._options.lease_seconds)
         self.held[delivery] = None
-        if self._stopped_at is not None or (self.returns_unseen and self._backlog.may_overtake(delivery)):
+        if self._stopped_at is not None or self._backlog.may_overtake(delivery):
             self._settle(delivery, Step(Kind.UNSEEN))
         else:
             self._waiting += 1
@@ -152,19 +151,16 @@ class Handling:
         for delivery in list(self.held):
             if delivery._stage is Stage.RUNNING:
                 self._watch_handler(delivery, now)
-            elif self.returns_unseen and now - delivery._since > _WAITING_SECONDS_MAX:
+            elif now - delivery._since > _WAITING_SECONDS_MAX:
                 self._give_back_if_waiting(delivery)
             if delivery._stage is not Stage.SETTLING and not delivery._lost:
                 self._keep_lease(delivery, now)
 
     def stream_ended(self) -> None:
-        """Waiting messages are given up and the others extended, because a node of release 0.1.0 returns them all."""
+        """Waiting messages are given up. The others keep their leases."""
         self.settlements.stream_ended()
         for delivery in list(self.held):
-            if self.returns_unseen:
-                self._give_back_if_waiting(delivery)
-            if delivery._stage is not Stage.SETTLING and not delivery._lost:
-                self._extend(delivery)
+            self._give_back_if_waiting(delivery)
 
     def stop(self, now: float) -> None:
         if self._stopped_at is None:

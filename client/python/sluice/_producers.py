@@ -72,7 +72,6 @@ class Sender(Producer[SendMessageBatchRequestEntry, SendMessageBatchResultEntry]
             entry.id = str(index)
         request = SendMessageBatchRequest(queue_url=self._name, entries=entries, stop_group_at_failure=True)
         response = self._client.queues.SendMessageBatch(request, timeout)
-        self._batch_max = response.max_entries or Producer._batch_max
         return _in_order(response.successful, response.failed)
 
 
@@ -98,7 +97,6 @@ class Publisher(Producer[PublishBatchRequestEntry, PublishBatchResultEntry]):
             topic_arn=self._name, publish_batch_request_entries=entries, stop_group_at_failure=True
         )
         response = self._client.topics.PublishBatch(request, timeout)
-        self._batch_max = response.max_entries or Producer._batch_max
         return _in_order(response.successful, response.failed)
 
 

@@ -49,14 +49,14 @@ class FakeNode(QueueServiceServicer):
         if any(entry.message_body == "invalid" for entry in request.entries):
             self._refuse(context, grpc.StatusCode.INVALID_ARGUMENT, "InvalidParameterValue")
         self.stored.extend(request.entries)
-        return api.SendMessageBatchResponse(successful=[{"id": entry.id} for entry in request.entries], max_entries=100)
+        return api.SendMessageBatchResponse(successful=[{"id": entry.id} for entry in request.entries])
 
     def Consume(self, requests, context):
         """Pushes what the test has put into `pushed`, and confirms every request."""
         for request in requests:
             self.steps.append(request)
             if request.HasField("start"):
-                yield api.ConsumeResponse(started={"returns_unseen": True})
+                yield api.ConsumeResponse(started={})
             step = getattr(request, request.WhichOneof("step"))
             if hasattr(step, "tag"):
                 yield api.ConsumeResponse(outcome={"tag": step.tag})

@@ -11,7 +11,6 @@ class HandlingTest(unittest.TestCase):
         self.started = []
         options = Options(2, 10, 30, retry_seconds=2, retry_seconds_max=9, timeout=60, drain_seconds=10, name=None)
         self.handling = Handling(options, self.started.append)
-        self.handling.returns_unseen = True
 
     def receive(self, *receipts, group="", receives=1):
         attributes = {"ApproximateReceiveCount": str(receives)}
@@ -106,6 +105,14 @@ class HandlingTest(unittest.TestCase):
         self.handling.finish(self.started[0], None)
         self.handling.dispatch(0)
         self.assertEqual(self.requests(), [("unseen", "b"), ("ConsumeRelease", "a")])
+
+    def test_an_unanswered_extension_is_repeated_on_the_next_stream(self):
+        self.receive("a")
+        self.handling.tick(11)
+        self.requests()
+        self.handling.stream_ended()
+        self.handling.tick(12)
+        self.assertEqual(self.requests(), [("ConsumeExtend", "a")])
 
     def test_an_unanswered_acknowledgement_is_repeated_on_the_next_stream(self):
         self.receive("a")

@@ -19,7 +19,6 @@ class ProducersTest(unittest.TestCase):
             self.node.answering.set()
 
         self.assertEqual([int(entry.message_body) for entry in self.node.stored], list(range(250)))
-        self.assertLessEqual(self.node.batches[0], 10)
         self.assertEqual(max(self.node.batches), 100)
 
     def test_an_invalid_message_fails_alone_in_a_standard_queue(self):

@@ -26,7 +26,7 @@ interface Pending<Entry, Result> {
 
 /** Sends what has gathered while the last calls were in flight. Each key has one call at a time. */
 export abstract class Producer<Entry, Result> {
-  protected readonly batchMax: number = 10;
+  protected readonly batchMax: number = 100;
   readonly #lanes = new Map<number, Pending<Entry, Result>[]>();
   readonly #waiters: (() => void)[] = [];
   readonly #failedKeys = new FailedKeys();
@@ -34,7 +34,6 @@ export abstract class Producer<Entry, Result> {
   readonly #bufferBytes: number;
   #usedBytes = 0;
   #filling = 0;
-  #allowedBatch = 0;
   /** The lane that waits for the end of this turn of the event loop before its first call. */
   #gathering?: number;
 
@@ -87,11 +86,6 @@ export abstract class Producer<Entry, Result> {
     return false;
   }
 
-  /** Takes what a response tells about the size of batches; 0 for `batchMax`. */
-  protected allowBatchesOf(entries: number): void {
-    this.#allowedBatch = entries;
-  }
-
   #enqueue(one: Pending<Entry, Result>) {
     this.#usedBytes += one.size + ENTRY_OVERHEAD_BYTES;
     const refusal = this.#failedKeys.refusal(one.key);
@@ -104,12 +98,11 @@ export abstract class Producer<Entry, Result> {
 
   /** Fills one batch after the other, but uses an idle lane rather than wait for a call. */
   #anyLane(): number {
-    const full = this.#allowedBatch || this.batchMax;
-    const current = Math.floor(this.#filling++ / full) % LANES;
+    const current = Math.floor(this.#filling++ / this.batchMax) % LANES;
     if (this.#lanes.size === LANES || this.#gathering === current) return current;
     let idle = current;
     while (this.#lanes.has(idle)) idle = (idle + 1) % LANES;
-    this.#filling = idle * full + 1;
+    this.#filling = idle * this.batchMax + 1;
     return idle;
   }
 
@@ -131,7 +124,7 @@ export abstract class Producer<Entry, Result> {
 
   #nextBatch(queue: Pending<Entry, Result>[]) {
     const [first] = queue;
-    const countMax = Math.min(this.#allowedBatch || this.batchMax, first.batchMax, queue.length);
+    const countMax = Math.min(this.batchMax, first.batchMax, queue.length);
     let count = 1;
     for (let size = first.size; count < countMax; count++) {
       size += queue[count].size;

@@ -129,7 +129,7 @@ export class Consumption {
     if (response instanceof SluiceError) return this.streamEnded(response);
     const { started, messages, outcome } = response;
     if (started) {
-      [this.started, this.handling.returnsUnseen] = [true, started.returnsUnseen];
+      this.started = true;
     } else if (messages) {
       this.failures = 0;
       this.credit -= messages.messages.length;
@@ -160,7 +160,7 @@ export class Consumption {
     if (this.handling.held.size) return;
     for (const until = performance.now() + CLOSING_MS_MAX; this.stream && performance.now() < until;) {
       if (this.started && !this.stream.call.writableEnded) {
-        if (this.handling.returnsUnseen) this.stream.call.write({ finish: {} });
+        this.stream.call.write({ finish: {} });
         this.stream.call.end();
       }
       await this.nextTurn();

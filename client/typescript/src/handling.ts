@@ -28,7 +28,6 @@ export interface Limits {
 export class Handling {
   readonly settlements = new Settlements();
   readonly held = new Set<Delivery>();
-  returnsUnseen = false;
   running = 0;
   private readonly backlog = new Backlog();
   private waiting = 0;
@@ -65,7 +64,7 @@ export class Handling {
   receive(message: Message, now: number): void {
     const delivery = new Delivery(message, now, now + this.limits.leaseSeconds * 1_000);
     this.held.add(delivery);
-    if (this.stopped || (this.returnsUnseen && this.backlog.mayOvertake(delivery))) {
+    if (this.stopped || this.backlog.mayOvertake(delivery)) {
       this.settle(delivery, { kind: 'unseen' });
     } else {
       this.waiting++;
@@ -128,7 +127,7 @@ export class Handling {
     this.successes *= SUCCESS_DECAY;
     for (const delivery of this.held) {
       if (delivery.stage === 'running') this.watchHandler(delivery, now);
-      else if (this.returnsUnseen && now - delivery.since > WAITING_MS_MAX) this.giveBackIfWaiting(delivery);
+      else if (now - delivery.since > WAITING_MS_MAX) this.giveBackIfWaiting(delivery);
       if (delivery.stage === 'settling' || delivery.lost) continue;
       if (now >= delivery.leaseEnd) this.lose(delivery);
       else if (!delivery.extending && delivery.leaseEnd - now < (this.limits.leaseSeconds * 2_000) / 3)
@@ -136,12 +135,12 @@ export class Handling {
     }
   }
 
-  /** Waiting messages are given up and the others extended, because a node of release 0.1.0 returns them all. */
+  /** Waiting messages are given up. The others keep their leases, and their extensions are due again. */
   streamEnded(): void {
     this.settlements.streamEnded();
     for (const delivery of this.held) {
-      if (this.returnsUnseen) this.giveBackIfWaiting(delivery);
-      if (delivery.stage !== 'settling' && !delivery.lost) this.extend(delivery);
+      delivery.extending = false;
+      this.giveBackIfWaiting(delivery);
     }
   }
 

@@ -41,9 +41,7 @@ export class Sender extends Producer<Message, api.SendMessageBatchResultEntry> {
 
   protected async call(entries: Message[], options?: CallOptions) {
     const request = { queueUrl: this.name, entries: numbered(entries), stopGroupAtFailure: true };
-    const response = await this.client.queues.sendMessageBatch(request, options);
-    this.allowBatchesOf(response.maxEntries);
-    return inOrder(response);
+    return inOrder(await this.client.queues.sendMessageBatch(request, options));
   }
 }
 
@@ -64,9 +62,7 @@ export class Publisher extends Producer<Publication, api.PublishBatchResultEntry
 
   protected async call(entries: Publication[], options?: CallOptions) {
     const request = { topicArn: this.name, publishBatchRequestEntries: numbered(entries), stopGroupAtFailure: true };
-    const response = await this.client.topics.publishBatch(request, options);
-    this.allowBatchesOf(response.maxEntries);
-    return inOrder(response);
+    return inOrder(await this.client.topics.publishBatch(request, options));
   }
 }
 

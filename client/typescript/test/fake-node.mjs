@@ -21,11 +21,11 @@ export async function startFake(test, settings, transport = ServerCredentials.cr
         return answer(refusal(status.INVALID_ARGUMENT, 'InvalidParameterValue'));
       }
       node.stored.push(...entries);
-      answer(null, { successful: entries.map(({ id }) => ({ id })), maxEntries: 100 });
+      answer(null, { successful: entries.map(({ id }) => ({ id })) });
     },
     // Pushes the messages of the test whatever its credit is, and confirms every request.
     consume(call) {
-      call.write({ started: { returnsUnseen: true } });
+      call.write({ started: {} });
       call.write({ messages: { messages: node.pushed } });
       call.on('end', () => call.end());
       call.on('data', ({ acknowledge, release, extend }) => {

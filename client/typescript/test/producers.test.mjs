@@ -14,13 +14,13 @@ async function send(sender, messageGroupId, ...all) {
   return Promise.all(results.map((stored) => stored.then(() => 'OK').catch(({ code }) => code)));
 }
 
-test('batches grow to what the node allows', async (t) => {
+test('a batch has at most 100 messages', async (t) => {
   const { node, client } = await startFake(t);
   await send(new Sender(client, 'q.fifo'), 'g', ...numbers(250));
   assert.deepEqual(bodies(node), numbers(250));
   assert.deepEqual(
     node.calls.map(({ size }) => size),
-    [10, 100, 100, 40],
+    [100, 100, 50],
   );
 });
 

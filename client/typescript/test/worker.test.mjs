@@ -77,7 +77,6 @@ function rules() {
   const started = [];
   const limits = { concurrency: 2, batch: 10, leaseSeconds: 30, retrySeconds: 2, retrySecondsMax: 9 };
   const handling = new Handling({ ...limits, timeoutMs: Infinity, drainMs: 0 }, (delivery) => started.push(delivery));
-  handling.returnsUnseen = true;
   const push = (all) => {
     all.forEach((message) => handling.receive(message, 0));
     while (handling.dispatch(0));
@@ -111,6 +110,17 @@ test('a message that waits for long goes to other workers', () => {
   push(messages('', 'a', 'b', 'c'));
   handling.tick(3_000);
   assert.deepEqual(releases(), ['c unseen']);
+});
+
+test('an unanswered extension is repeated on the next stream', () => {
+  const { handling, push } = rules();
+  const extensions = () => [...handling.settlements.takeRequests()].map(({ extend }) => extend.receiptHandles);
+  push(messages('', 'a'));
+  handling.tick(11_000);
+  assert.deepEqual(extensions(), [['a']]);
+  handling.streamEnded();
+  handling.tick(12_000);
+  assert.deepEqual(extensions(), [['a']]);
 });
 
 test('a lost lease aborts its handler, and is never released', () => {

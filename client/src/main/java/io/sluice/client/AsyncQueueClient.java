@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.IntConsumer;
 
 /**
  * Asynchronous version of {@link QueueClient}. Futures complete on {@link ClientConfig#callbacks}, exceptionally with
@@ -100,10 +99,8 @@ public final class AsyncQueueClient {
     }
 
     CompletableFuture<BatchResult<SentMessage>> sendBatch(
-            String queue, List<OutgoingMessage> messages, boolean ordered, Duration timeout, IntConsumer entriesMax) {
-        return this.messages
-                .sendBatch(queue, messages, ordered, timeout, entriesMax)
-                .future(callbacks);
+            String queue, List<OutgoingMessage> messages, boolean ordered, Duration timeout) {
+        return this.messages.sendBatch(queue, messages, ordered, timeout).future(callbacks);
     }
 
     UnfinishedSends unfinishedSends() {

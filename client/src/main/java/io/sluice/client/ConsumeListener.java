@@ -12,12 +12,6 @@ public interface ConsumeListener {
     /** The stream is a session. Called before {@link #started}, and only for sessions. */
     default void sessionBegun() {}
 
-    /**
-     * The cluster understands {@link ConsumeStream#returnUnseen} and {@link ConsumeStream#finishUnseen}. Called before
-     * {@link #started}, and not until an upgrade from release 0.1.0 is finalized.
-     */
-    default void returnsUnseen() {}
-
     /** The session has lost the leases of these messages. Other consumers may receive them, or already have. */
     default void leasesLost(List<String> receipts) {}
 

@@ -147,9 +147,7 @@ public final class ConsumeStream implements AutoCloseable {
                     if (message.getStarted().getSession()) {
                         listener.sessionBegun();
                     }
-                    if (message.getStarted().getReturnsUnseen()) {
-                        listener.returnsUnseen();
-                    }
+
                     listener.started(message.getStarted().getNodeId());
                 }
                 case LEASE_LOST -> listener.leasesLost(message.getLeaseLost().getReceiptHandlesList());

@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** Starts message calls without waiting; shared by {@link QueueClient} and {@link AsyncQueueClient}. */
@@ -57,9 +56,9 @@ final class MessageCalls {
                 MessageCalls::sentBatch);
     }
 
-    /** For {@link QueueSender}. Also reports the response's {@code max_entries}, before the call completes. */
+    /** For {@link QueueSender}. */
     Pending<?, BatchResult<SentMessage>> sendBatch(
-            String queue, List<OutgoingMessage> messages, boolean ordered, Duration timeout, IntConsumer entriesMax) {
+            String queue, List<OutgoingMessage> messages, boolean ordered, Duration timeout) {
         return new Pending<>(
                 transport.call(
                         QueueServiceGrpc.getSendMessageBatchMethod(),
@@ -67,10 +66,7 @@ final class MessageCalls {
                                 .setStopGroupAtFailure(ordered)
                                 .build(),
                         CallSpec.prompt(PromptCalls.key(queue), timeout)),
-                response -> {
-                    entriesMax.accept(response.getMaxEntries());
-                    return sentBatch(response);
-                });
+                MessageCalls::sentBatch);
     }
 
     UnfinishedSends unfinishedSends() {

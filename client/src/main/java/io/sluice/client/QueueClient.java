@@ -123,10 +123,7 @@ public final class QueueClient {
         return messages.send(queue, message).await();
     }
 
-    /**
-     * Sends 1 to 100 messages, 1 MiB in total. Each succeeds or fails individually. Every kind of batch takes only 10
-     * until an upgrade from release 0.1.0 is finalized.
-     */
+    /** Sends 1 to 100 messages, 1 MiB in total. Each succeeds or fails individually. */
     public BatchResult<SentMessage> sendBatch(String queue, List<OutgoingMessage> messages) {
         return this.messages.sendBatch(queue, messages).await();
     }

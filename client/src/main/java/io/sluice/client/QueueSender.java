@@ -17,16 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Sends single messages in batches. A message is sent immediately unless {@link Limits#batchesMax} batches are in
  * flight, or one with its message group, which thus stays in order. Otherwise messages accumulate and are sent together
  * when a batch is answered, so batches grow with the load, without a linger time. Beyond eight batches in flight, only
- * full ones follow. A batch has at most 1 MiB and 100 messages, or 10 until an upgrade from release 0.1.0 is finalized.
- * Thread-safe.
+ * full ones follow. A batch has at most 1 MiB and 100 messages. Thread-safe.
  *
  * <p>A message fails when {@link ClientConfig#callTimeout} has passed since it was accepted, and an invalid one fails
  * alone. After a failure in a FIFO queue, later messages of that message group fail too, with the code
  * {@code EarlierMessageFailed}, until {@link #resume(String)}.
  */
 public final class QueueSender implements AutoCloseable {
-    /** Number of messages in a batch that AWS and every release of Sluice accept. */
-    public static final int BATCH_MESSAGES_MAX = 10;
+    /** Maximum number of messages in a batch. */
+    public static final int BATCH_MESSAGES_MAX = 100;
 
     /** Maximum size of a batch in bytes, bodies and attributes together, as in AWS. */
     public static final int BATCH_BYTES_MAX = 1 << 20;
@@ -64,9 +63,6 @@ public final class QueueSender implements AutoCloseable {
     private int messagesOpen;
     private long bytesOpen;
     private boolean closed;
-
-    /** Messages in a full batch, as the last response told; 0 before the first. */
-    private volatile int batchMessagesMax;
 
     private QueueSender(QueueClient client, String queue, Limits limits) {
         this.queues = client.async();
@@ -182,11 +178,7 @@ public final class QueueSender implements AutoCloseable {
         for (@Nullable List<Waiting> batch = nextBatch(); batch != null; batch = nextBatch()) {
             List<Waiting> sending = batch;
             CompletableFuture<?> unused = queues.sendBatch(
-                            queue,
-                            sending.stream().map(Waiting::message).toList(),
-                            ordered,
-                            timeLeft(sending),
-                            entriesMax -> batchMessagesMax = Math.max(BATCH_MESSAGES_MAX, entriesMax))
+                            queue, sending.stream().map(Waiting::message).toList(), ordered, timeLeft(sending))
                     .whenComplete((result, failure) -> answered(sending, result, failure));
         }
     }
@@ -237,17 +229,16 @@ public final class QueueSender implements AutoCloseable {
     /** A message that exceeds the batch size goes alone, so that the cluster rejects only that one. */
     private boolean fits(List<Waiting> batch, long bytes, Waiting next) {
         Waiting first = batch.get(0);
-        return batch.size() < Math.min(first.batchMax(), Math.max(BATCH_MESSAGES_MAX, batchMessagesMax))
+        return batch.size() < Math.min(first.batchMax(), BATCH_MESSAGES_MAX)
                 && bytes + next.sizeBytes() <= BATCH_BYTES_MAX
                 && next.deadlineNanos() - first.deadlineNanos() <= DEADLINE_SPREAD_NANOS;
     }
 
-    /** No batch counts as full before a response has told its size, or a slow cluster would get many small ones. */
     private boolean maySend() {
         if (waiting.isEmpty() || batchesOpen >= limits.batchesMax()) {
             return false;
         }
-        return batchesOpen < SMALL_BATCHES_MAX || (batchMessagesMax > 0 && waiting.size() >= batchMessagesMax);
+        return batchesOpen < SMALL_BATCHES_MAX || waiting.size() >= BATCH_MESSAGES_MAX;
     }
 
     private void answered(List<Waiting> batch, @Nullable BatchResult<SentMessage> result, @Nullable Throwable thrown) {

@@ -21,10 +21,8 @@ import java.util.List;
 final class RecordBatches {
     private RecordBatches() {}
 
-    /** Also takes the single records with which older nodes answer. */
     static List<StreamRecord> unpack(String shardId, GetRecordsResponse response) {
         List<StreamRecord> records = new ArrayList<>();
-        response.getRecordsList().forEach(record -> records.add(StreamRecord.of(shardId, record)));
         try {
             for (RecordBatch batch : response.getBatchesList()) {
                 unpack(shardId, batch, records);

@@ -216,7 +216,7 @@ public final class TopicClient {
         return one(topic, message).future(callbacks);
     }
 
-    /** Publishes 1 to 100 messages in order; at most 10 until an upgrade from release 0.1.0 is finalized. */
+    /** Publishes 1 to 100 messages in order. */
     public BatchResult<PublishedMessage> publishBatch(String topic, List<TopicMessage> messages) {
         return batch(topic, messages).await();
     }

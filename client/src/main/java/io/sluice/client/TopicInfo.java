@@ -7,8 +7,7 @@ import java.util.Map;
  *
  * @param attributes by their AWS names
  * @param undelivered its messages that wait for delivery
- * @param storedBytes of its undelivered and archived messages, and its waiting and failed deliveries; 0 if the cluster
- *     does not count sizes yet
+ * @param storedBytes of its undelivered and archived messages, and its waiting and failed deliveries
  */
 public record TopicInfo(Map<String, String> attributes, long undelivered, long storedBytes) {
     public TopicInfo {

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -40,7 +39,7 @@ final class QueueSenderTest {
     }
 
     @Test
-    void sendsEverythingInBatchesOfTenAtMost() {
+    void sendsEverythingInBatchesOfAHundredAtMost() {
         List<CompletableFuture<SentMessage>> futures = new ArrayList<>();
 
         try (QueueSender sender = sender(1, 2000)) {
@@ -53,24 +52,21 @@ final class QueueSenderTest {
         assertThat(futures.stream().map(future -> future.join().messageId()).distinct())
                 .hasSize(500);
         assertThat(cluster.size("q")).isEqualTo(500);
-        assertThat(cluster.batchSizes()).allMatch(size -> size <= 10).anyMatch(size -> size == 10);
+        assertThat(cluster.batchSizes()).allMatch(size -> size <= 100).anyMatch(size -> size == 100);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 10", "10, 10", "100, 100"})
-    void fullBatchesDoNotWaitForSlowAnswers(int entriesMax, int full) {
-        cluster.batchEntriesMax(entriesMax);
+    @Test
+    void fullBatchesDoNotWaitForSlowAnswers() {
         try (QueueSender sender = sender(64, 2000)) {
             sender.send(OutgoingMessage.of("first")).join();
-            sendWhilePaused(sender, 8 + 2 * full + 5, 8 + 2);
+            sendWhilePaused(sender, 8 + 205, 8 + 2);
         }
 
-        assertThat(cluster.batchSizes()).containsExactlyInAnyOrder(1, 1, 1, 1, 1, 1, 1, 1, 1, full, full, 5);
+        assertThat(cluster.batchSizes()).containsExactlyInAnyOrder(1, 1, 1, 1, 1, 1, 1, 1, 1, 100, 100, 5);
     }
 
     @Test
     void whatGathersBeforeTheFirstAnswerIsSentInLargeBatches() {
-        cluster.batchEntriesMax(100);
         try (QueueSender sender = sender(64, 2000)) {
             sendWhilePaused(sender, 8 + 205, 8);
         }

@@ -22,7 +22,7 @@ final class RecordBatchesTest {
             .build();
 
     @Test
-    void batchesGiveTheSameRecordsAsTheAnswerOfAnOlderNode() {
+    void batchesGiveTheSameRecordsAsSingleOnes() {
         Random random = new Random(5);
         GetRecordsResponse.Builder single = GetRecordsResponse.newBuilder();
         GetRecordsResponse.Builder packed = GetRecordsResponse.newBuilder();
@@ -53,7 +53,9 @@ final class RecordBatchesTest {
 
         assertThat(RecordBatches.unpack("shard", packed.build()))
                 .hasSize(single.getRecordsCount())
-                .isEqualTo(RecordBatches.unpack("shard", single.build()));
+                .isEqualTo(single.getRecordsList().stream()
+                        .map(record -> StreamRecord.of("shard", record))
+                        .toList());
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile @Nullable FakeNode withBadNetwork;
     private volatile long diskFreeBytes = DISK_BYTES;
     private volatile int maxCreditOpen;
-    private volatile int batchEntriesMax;
+
     private volatile ReplicaVerdict verdict = ReplicaVerdict.REPLICA_VERDICT_EQUAL;
 
     private FakeCluster(Flaw flaw) {
@@ -287,15 +287,6 @@ public final class FakeCluster implements AutoCloseable {
 
     void batch(int size) {
         batchSizes.add(size);
-    }
-
-    /** What responses to batches of sends tell as {@code max_entries}; by default 0, as release 0.1.0 does. */
-    public void batchEntriesMax(int entries) {
-        batchEntriesMax = entries;
-    }
-
-    int batchEntriesMax() {
-        return batchEntriesMax;
     }
 
     public List<Integer> batchSizes() {

@@ -63,7 +63,7 @@ final class FakeConsume implements StreamObserver<ConsumeRequest> {
                                 receipt, request.getRelease().getVisibilityTimeout()));
             }
             case HEARTBEAT -> cluster.heartbeat();
-            case FINISH -> throw new AssertionError("the fake has not said that it returns unseen messages");
+            case FINISH -> settle(List.copyOf(leased), 0, (queue, receipt) -> queue.changeVisibility(receipt, 0));
             case STEP_NOT_SET -> throw new AssertionError("a step must be set");
         }
     }

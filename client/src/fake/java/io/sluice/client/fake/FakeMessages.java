@@ -54,8 +54,7 @@ final class FakeMessages {
                         .anyMatch(entry -> entry.getMessageGroupId().isEmpty())) {
             throw Refusals.coded(Status.INVALID_ARGUMENT, "InvalidParameterValue", "An entry has no MessageGroupId.");
         }
-        SendMessageBatchResponse.Builder response =
-                SendMessageBatchResponse.newBuilder().setMaxEntries(cluster.batchEntriesMax());
+        SendMessageBatchResponse.Builder response = SendMessageBatchResponse.newBuilder();
         request.getEntriesList().forEach(entry -> {
             if (entry.getMessageBody().equals(POISON)) {
                 response.addFailed(failure(entry.getId(), "InvalidMessageContents"));

@@ -9,8 +9,9 @@ import io.sluice.api.v1.GetShardIteratorResponse;
 import io.sluice.api.v1.HashKeyRange;
 import io.sluice.api.v1.ListShardsRequest;
 import io.sluice.api.v1.ListShardsResponse;
+import io.sluice.api.v1.PackedRecord;
+import io.sluice.api.v1.PackedRecords;
 import io.sluice.api.v1.Shard;
-import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.StreamServiceGrpc.StreamServiceImplBase;
 import java.util.List;
 
@@ -25,7 +26,7 @@ public final class FakeStreamService extends StreamServiceImplBase {
     /** Iterators of earlier generations have expired. */
     private int generation;
 
-    /** Without {@code readsSeveralShards} it ignores further iterators of a request, as older nodes do. */
+    /** Without {@code readsSeveralShards} a response has room for the first iterator only. */
     public FakeStreamService(boolean readsSeveralShards) {
         this.readsSeveralShards = readsSeveralShards;
     }
@@ -77,9 +78,12 @@ public final class FakeStreamService extends StreamServiceImplBase {
         int next = Integer.parseInt(words[1]);
         var page = GetRecordsResponse.newBuilder();
         if (next < RECORDS) {
-            page.addRecords(ShardRecord.newBuilder().setSequenceNumber(words[1]));
+            var record = PackedRecords.newBuilder().addRecords(PackedRecord.getDefaultInstance());
+            page.addBatchesBuilder()
+                    .setFirstSequenceNumber(words[1])
+                    .setRecords(record.build().toByteString());
         }
-        return page.setNextShardIterator(iterator(words[0], next + page.getRecordsCount()));
+        return page.setNextShardIterator(iterator(words[0], next + page.getBatchesCount()));
     }
 
     private String iterator(String shard, int next) {

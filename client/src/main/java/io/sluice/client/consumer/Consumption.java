@@ -46,7 +46,6 @@ final class Consumption {
     private boolean started;
     private boolean session;
     private boolean warnedOfDenial;
-    private boolean returnsUnseen;
     private boolean abandoned;
     private long beatNanos;
 
@@ -86,10 +85,7 @@ final class Consumption {
         return stopped;
     }
 
-    /**
-     * Credit follows once the stream has started. Only then is it known whether the node takes messages back as unseen,
-     * so an earlier stop would use up an attempt of those in transit.
-     */
+    /** Credit follows once the stream has started, so that a stop before that has no messages in transit. */
     void connect() {
         if (phase == Phase.FINISHING || phase == Phase.STOPPED || stream != null) {
             return;
@@ -97,7 +93,6 @@ final class Consumption {
         generation++;
         started = false;
         session = false;
-        returnsUnseen = false;
         abandoned = false;
         tally.withheld = "";
         openedNanos = System.nanoTime();
@@ -142,7 +137,7 @@ final class Consumption {
         if (ofGeneration == generation) {
             ledger.received(messages.size());
         }
-        handling.received(messages, returnsUnseen);
+        handling.received(messages);
         flush();
     }
 
@@ -229,9 +224,7 @@ final class Consumption {
             handling.lost(hand.expired(nowNanos, settings.visibility().toNanos()));
         }
         prefetch.tick(nowNanos);
-        if (returnsUnseen) {
-            handling.giveBackOverdue(nowNanos);
-        }
+        handling.giveBackOverdue(nowNanos);
         if (started) {
             if (stream != null) {
                 keep(stream, nowNanos);
@@ -314,7 +307,7 @@ final class Consumption {
         enter(Phase.FINISHING, nowNanos, FINISH);
         if (stream == null) {
             stop();
-        } else if (started && returnsUnseen) {
+        } else if (started) {
             stream.finishUnseen();
         } else {
             stream.finish();
@@ -353,11 +346,6 @@ final class Consumption {
         @Override
         public void sessionBegun() {
             loop.post(() -> Consumption.this.sessionBegun(stream));
-        }
-
-        @Override
-        public void returnsUnseen() {
-            loop.post(() -> returnsUnseen |= stream == generation);
         }
 
         @Override

@@ -67,15 +67,14 @@ final class Handling {
         }
     }
 
-    /** @param freeReturns whether an unseen message can be returned without using up an attempt */
-    void received(List<ReceivedMessage> messages, boolean freeReturns) {
+    void received(List<ReceivedMessage> messages) {
         tally.received.add(messages.size());
         long nowNanos = System.nanoTime();
         for (ReceivedMessage message : messages) {
             LeasedMessage item = new LeasedMessage(message, nowNanos);
             hand.add(item);
             unfinished++;
-            if (!running.getAsBoolean() || (freeReturns && lines.mayOvertake(item))) {
+            if (!running.getAsBoolean() || lines.mayOvertake(item)) {
                 giveBack(item);
             } else if (lines.enter(item)) {
                 handlers.handle(item, this::handled);

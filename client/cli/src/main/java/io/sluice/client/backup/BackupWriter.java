@@ -131,7 +131,7 @@ final class BackupWriter {
         return backup;
     }
 
-    /** Has the node verify the files that will be read. One of an earlier release gives no times, and cannot. */
+    /** Has the node verify the files that will be read. Only those that never change have a time. */
     private void verify(OpenSnapshotResponse snapshot, StoredFiles stored, Open backup)
             throws IOException, InterruptedException {
         ByteProgress progress = new ByteProgress(out, "verified");

@@ -98,7 +98,7 @@ final class SourceNode implements AutoCloseable {
                 CloseSnapshotRequest.newBuilder().setReaderId(reader).build());
     }
 
-    /** A failure does not matter to the backup, and nodes of earlier releases lack the call. */
+    /** A failure does not matter to the backup. */
     void recordBackup(long millis, boolean follows) {
         tell(
                 BackupServiceGrpc.getRecordBackupMethod(),
@@ -108,7 +108,7 @@ final class SourceNode implements AutoCloseable {
                         .build());
     }
 
-    /** False if the node's release has no holds. */
+    /** False if the node runs 0.4.0, which has no holds. */
     boolean putHold(TierHold hold) {
         try {
             transport

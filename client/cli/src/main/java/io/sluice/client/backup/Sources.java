@@ -144,17 +144,18 @@ final class Sources implements AutoCloseable {
 
     /** Learns where the tablets are now, and gives each new one a node. */
     void refresh() {
-        List<NodeStatus> members = client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList();
+        List<NodeStatus> members =
+                client.services().call(AdminServiceGrpc.getListNodesMethod()).getNodesList();
         List<TabletStatus> tablets = listTablets();
         for (TabletStatus tablet : tablets) {
             List<NodeStatus> reachable = members.stream()
                     .filter(member -> tablet.getReplicasList().stream()
-                            .anyMatch(replica ->
-                                    replica.getReachable() && replica.getNodeId().equals(member.getNodeId())))
+                            .anyMatch(replica -> replica.getReachable()
+                                    && replica.getNodeId().equals(member.getNodeId())))
                     .toList();
             holders.put(tablet.getTabletId(), reachable);
-            boolean everywhere =
-                    tablet.getReplicasList().size() == tablets.get(0).getReplicasList().size();
+            boolean everywhere = tablet.getReplicasList().size()
+                    == tablets.get(0).getReplicasList().size();
             if (!reachable.isEmpty()) {
                 byTablet.computeIfAbsent(
                         tablet.getTabletId(),
@@ -163,10 +164,12 @@ final class Sources implements AutoCloseable {
         }
     }
 
-    /** A key from before placement may lack this permission. The main node then serves all tablets, or refuses. */
+    /** A key for backups may lack this permission. The main node then serves all tablets, or refuses. */
     private List<TabletStatus> listTablets() {
         try {
-            return client.services().call(AdminServiceGrpc.getListTabletsMethod()).getTabletsList();
+            return client.services()
+                    .call(AdminServiceGrpc.getListTabletsMethod())
+                    .getTabletsList();
         } catch (SluiceException.Rejected denied) {
             IntStream.range(0, main.logEnds().getIndexesCount()).forEach(tablet -> byTablet.putIfAbsent(tablet, main));
             return List.of();

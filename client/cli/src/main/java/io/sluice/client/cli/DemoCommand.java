@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -106,13 +105,13 @@ final class DemoCommand implements Callable<Integer> {
         });
     }
 
-    /** An older cluster, or an access key for queues only, still gets the demo of a queue. */
+    /** An access key for queues only still gets the demo of a queue. */
     private void create(String kind, Supplier<FanoutTarget> target, Map<String, FanoutTarget> targets) {
         try {
             targets.put(kind, target.get());
             cluster.err().println("a " + kind + " with two readers runs beside the queue");
         } catch (SluiceException.Rejected rejected) {
-            if (!Set.of("UNIMPLEMENTED", "AccessDeniedException").contains(rejected.code())) {
+            if (!rejected.code().equals("AccessDeniedException")) {
                 throw rejected;
             }
             cluster.err().println("running without a " + kind + ": " + rejected.getMessage());

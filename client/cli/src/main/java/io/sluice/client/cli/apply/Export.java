@@ -125,7 +125,8 @@ record Export(SluiceClient client, Omissions omissions) {
 
     static Map<String, String> ofNewTopic(SluiceClient client, String name) {
         return client.definitions()
-                .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of()).getAttributesMap();
+                .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of())
+                .getAttributesMap();
     }
 
     private Map<String, Object> topic(String name, Map<String, Set<?>> exported) {
@@ -219,7 +220,7 @@ record Export(SluiceClient client, Omissions omissions) {
         return pipes;
     }
 
-    /** A key that could export before need not have this permission. */
+    /** The key need not have this permission. */
     private List<PipeClient.Info> pipesOfQueue(String name) {
         try {
             return client.pipes().list(PipeClient.Source.ofQueue(name));

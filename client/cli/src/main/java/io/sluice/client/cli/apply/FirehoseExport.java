@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Reads the sections {@code schemas} and {@code firehose}. */
 record FirehoseExport(FirehoseClient firehose, Omissions omissions) {
-    /** A key that could export before need not have these permissions, and an older cluster has no Firehose. */
+    /** The key need not have these permissions. */
     Map<String, Object> sections() {
         try {
             Map<String, Object> all = new TreeMap<>();

@@ -164,7 +164,7 @@ final class Omissions {
         }
     }
 
-    /** A key that could export before need not have these permissions. */
+    /** The key need not have these permissions. */
     private <Q, R> void read(String owner, MethodDescriptor<Q, R> method, Q request, Consumer<R> inspect) {
         try {
             inspect.accept(transport

@@ -17,24 +17,16 @@ import java.util.function.Consumer;
 record Quotas(ListAccountsResponse listed) {
     static final Quotas NONE = new Quotas(ListAccountsResponse.getDefaultInstance());
 
-    /**
-     * An older cluster has none.
-     *
-     * @param denied gets the error's code if the key may not list accounts; the result is then empty
-     */
+    /** @param denied gets the error's code if the key may not list accounts; the result is then empty */
     static Optional<Quotas> read(SluiceClient client, Consumer<String> denied) {
         try {
             return Optional.of(new Quotas(client.accounts().list()));
-        } catch (SluiceException e) {
-            String code = e instanceof SluiceException.Rejected rejected ? rejected.code() : "";
-            if (code.startsWith("AccessDenied")) {
-                denied.accept(code);
-                return Optional.empty();
+        } catch (SluiceException.Rejected e) {
+            if (!e.code().startsWith("AccessDenied")) {
+                throw e;
             }
-            if (code.equals("UNIMPLEMENTED") || String.valueOf(e.getMessage()).contains("sluice cluster finalize")) {
-                return Optional.of(NONE);
-            }
-            throw e;
+            denied.accept(e.code());
+            return Optional.empty();
         }
     }
 

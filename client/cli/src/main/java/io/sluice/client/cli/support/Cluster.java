@@ -79,7 +79,7 @@ public final class Cluster {
                     .readFailure(kind, resource.replaceFirst(".*[:/]", ""))
                     .ifPresent(reason -> err().println("warning: " + reason));
         } catch (SluiceException expected) {
-            // Earlier releases have no overview, and the description is complete without it.
+            // The description is complete without the warning.
         }
     }
 }

@@ -115,7 +115,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
                 Map<String, String> attributes = new TreeMap<>(info.attributes());
                 cluster.warnIfUnreadable(client, "topic", topic);
                 Map<String, Object> rows = new TreeMap<>(attributes);
-                if (info.storedBytes() > 0) { // an older cluster answers 0, whatever the topic stores
+                if (info.storedBytes() > 0) {
                     rows.put("StoredBytes", info.storedBytes());
                 }
                 out.print(
