@@ -2,21 +2,17 @@ package io.sluice.client;
 
 import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
-import io.sluice.api.v1.CreatePipeRequest;
 import io.sluice.api.v1.DeleteConsumerGroupRequest;
-import io.sluice.api.v1.DeletePipeRequest;
 import io.sluice.api.v1.DescribeConsumerGroupRequest;
 import io.sluice.api.v1.GroupShard;
 import io.sluice.api.v1.ListConsumerGroupsRequest;
-import io.sluice.api.v1.ListPipesRequest;
 import io.sluice.api.v1.ResetConsumerGroupRequest;
-import io.sluice.api.v1.StreamPipe;
 import io.sluice.client.transport.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** Consumer groups and pipes of streams. Thread-safe; calls fail over between nodes. */
+/** Consumer groups of streams. Thread-safe; calls fail over between nodes. */
 public final class ConsumerGroupClient {
     private final PromptCalls calls;
     private final Transport transport;
@@ -26,19 +22,7 @@ public final class ConsumerGroupClient {
      *
      * @param repeatedRecordsMax includes those that a running member may have read beyond its checkpoint
      */
-    public record Reset(String shardId, long repeatedRecords, long skippedRecords, long repeatedRecordsMax) {
-        /** For a shard that no member is reading. */
-        public Reset(String shardId, long repeatedRecords, long skippedRecords) {
-            this(shardId, repeatedRecords, skippedRecords, repeatedRecords);
-        }
-    }
-
-    /**
-     * A pipe from a stream to a queue. Its progress is the group {@code pipe:NAME}.
-     *
-     * @param filterPolicy a filter policy of SNS for records that are JSON objects; empty passes all records
-     */
-    public record Pipe(String name, String queue, String filterPolicy) {}
+    public record Reset(String shardId, long repeatedRecords, long skippedRecords, long repeatedRecordsMax) {}
 
     ConsumerGroupClient(PromptCalls calls, Transport transport) {
         this.calls = calls;
@@ -104,35 +88,6 @@ public final class ConsumerGroupClient {
                 .setGroupName(group)
                 .setRequestId(calls.requestId());
         call(ConsumerGroupServiceGrpc.getDeleteConsumerGroupMethod(), request.build());
-    }
-
-    public void createPipe(String stream, Pipe pipe, StartPosition start) {
-        var request = CreatePipeRequest.newBuilder()
-                .setStreamName(stream)
-                .setPipe(StreamPipe.newBuilder()
-                        .setPipeName(pipe.name())
-                        .setQueueName(PromptCalls.key(pipe.queue()))
-                        .setFilterPolicy(pipe.filterPolicy()))
-                .setStartingPosition(start.starting())
-                .setRequestId(calls.requestId());
-        call(ConsumerGroupServiceGrpc.getCreatePipeMethod(), request.build());
-    }
-
-    /** The pipes to queues. {@link PipeClient} also has those to handlers. */
-    public List<Pipe> pipes(String stream) {
-        var request = ListPipesRequest.newBuilder().setStreamName(stream);
-        return call(ConsumerGroupServiceGrpc.getListPipesMethod(), request.build()).getPipesList().stream()
-                .filter(pipe -> !pipe.hasHandler())
-                .map(pipe -> new Pipe(pipe.getPipeName(), pipe.getQueueName(), pipe.getFilterPolicy()))
-                .toList();
-    }
-
-    public void deletePipe(String stream, String name) {
-        var request = DeletePipeRequest.newBuilder()
-                .setStreamName(stream)
-                .setPipeName(name)
-                .setRequestId(calls.requestId());
-        call(ConsumerGroupServiceGrpc.getDeletePipeMethod(), request.build());
     }
 
     private ResetConsumerGroupRequest.Builder resetting(

@@ -33,34 +33,4 @@ public record MoveInfo(
         String redriveHandle,
         long scanned,
         long leftBehind,
-        String creator) {
-    /** One without a creator. */
-    public MoveInfo(
-            String taskHandle,
-            String status,
-            String sourceArn,
-            String destinationArn,
-            int messagesPerSecond,
-            long moved,
-            long toMove,
-            String failureReason,
-            Instant started,
-            String redriveHandle,
-            long scanned,
-            long leftBehind) {
-        this(
-                taskHandle,
-                status,
-                sourceArn,
-                destinationArn,
-                messagesPerSecond,
-                moved,
-                toMove,
-                failureReason,
-                started,
-                redriveHandle,
-                scanned,
-                leftBehind,
-                "");
-    }
-}
+        String creator) {}

@@ -47,13 +47,9 @@ public final class PipeClient {
             String filterPolicy,
             String signingSecret,
             Optional<PipeLink> link) {
-        public Definition(
-                String name, String queue, Optional<HttpHandler> handler, String filterPolicy, String signingSecret) {
-            this(name, queue, handler, filterPolicy, signingSecret, Optional.empty());
-        }
 
-        public Definition(String name, String queue, Optional<HttpHandler> handler, String filterPolicy) {
-            this(name, queue, handler, filterPolicy, "");
+        public Definition withFilterPolicy(String policy) {
+            return new Definition(name, queue, handler, policy, signingSecret, link);
         }
 
         public Definition withSigningSecret(String secret) {
@@ -68,7 +64,7 @@ public final class PipeClient {
         }
 
         public static Definition toHandler(String name, HttpHandler handler) {
-            return new Definition(name, "", Optional.of(handler), "");
+            return new Definition(name, "", Optional.of(handler), "", "", Optional.empty());
         }
 
         public static Definition linked(String name, PipeLink link) {
@@ -76,7 +72,7 @@ public final class PipeClient {
         }
 
         public static Definition toQueue(String name, String queue) {
-            return new Definition(name, queue, Optional.empty(), "");
+            return new Definition(name, queue, Optional.empty(), "", "", Optional.empty());
         }
     }
 
@@ -86,12 +82,7 @@ public final class PipeClient {
      * @param lastError empty unless its last delivery has failed, or a policy stops it
      * @param creator ARN of the user or role on whose behalf it runs; empty if that is not known
      */
-    public record Info(Definition definition, boolean paused, String lastError, String creator) {
-        /** One without a creator. */
-        public Info(Definition definition, boolean paused, String lastError) {
-            this(definition, paused, lastError, "");
-        }
-    }
+    public record Info(Definition definition, boolean paused, String lastError, String creator) {}
 
     PipeClient(PromptCalls calls) {
         this.calls = calls;

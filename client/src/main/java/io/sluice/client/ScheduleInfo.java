@@ -23,10 +23,4 @@ public record ScheduleInfo(
         int messageBytes,
         String groupId,
         String creator,
-        String lastError) {
-    /** One without a creator or an error. */
-    public ScheduleInfo(
-            String id, Instant next, ScheduleTime time, long runs, Instant created, int messageBytes, String groupId) {
-        this(id, next, time, runs, created, messageBytes, groupId, "", "");
-    }
-}
+        String lastError) {}

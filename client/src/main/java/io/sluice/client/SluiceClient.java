@@ -88,7 +88,7 @@ public final class SluiceClient implements AutoCloseable {
         return streams;
     }
 
-    /** Consumer groups and pipes of streams. */
+    /** Consumer groups of streams. */
     public ConsumerGroupClient consumerGroups() {
         return consumerGroups;
     }

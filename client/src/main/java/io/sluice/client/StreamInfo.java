@@ -18,30 +18,4 @@ public record StreamInfo(
         Duration localRetention) {
     /** The retention period of a stream that keeps its records for ever. */
     public static final Duration UNLIMITED = Duration.ofHours(Integer.MAX_VALUE);
-
-    /** A stream that is not tiered. */
-    public StreamInfo(
-            String name,
-            String arn,
-            String status,
-            int shards,
-            Duration retention,
-            Instant created,
-            boolean onDemand,
-            int recordKibMax,
-            boolean rateLimits,
-            boolean permanentIterators) {
-        this(
-                name,
-                arn,
-                status,
-                shards,
-                retention,
-                created,
-                onDemand,
-                recordKibMax,
-                rateLimits,
-                permanentIterators,
-                Duration.ZERO);
-    }
 }

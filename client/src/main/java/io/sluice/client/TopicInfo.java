@@ -13,9 +13,4 @@ public record TopicInfo(Map<String, String> attributes, long undelivered, long s
     public TopicInfo {
         attributes = Map.copyOf(attributes);
     }
-
-    /** A topic of unknown size. */
-    public TopicInfo(Map<String, String> attributes, long undelivered) {
-        this(attributes, undelivered, 0);
-    }
 }

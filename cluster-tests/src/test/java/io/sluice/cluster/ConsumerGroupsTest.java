@@ -14,6 +14,7 @@ import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.ConsumerGroupInfo;
 import io.sluice.client.MessageAttribute;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.RecordId;
 import io.sluice.client.RecordProcessor;
@@ -143,7 +144,7 @@ final class ConsumerGroupsTest {
         awaitSeen("c");
 
         assertThat(groups.previewReset(stream, GROUP, "", StartPosition.at(Instant.EPOCH)))
-                .containsExactly(new ConsumerGroupClient.Reset(second.shardId(), 3, 0));
+                .containsExactly(new ConsumerGroupClient.Reset(second.shardId(), 3, 0, 3));
         groups.reset(stream, GROUP, second.shardId(), StartPosition.at(second.sequenceNumber()));
         awaitSeen("c", "b", "c");
 
@@ -200,8 +201,11 @@ final class ConsumerGroupsTest {
         client.streams().createStream(stream, 1);
         Map.of("all", "", "large", "{\"n\":[{\"numeric\":[\">\",1]}]}").forEach((name, filter) -> {
             cluster.createQueue(stream + name, Map.of());
-            groups.createPipe(
-                    stream, new ConsumerGroupClient.Pipe(name, stream + name, filter), StartPosition.latest());
+            client.pipes()
+                    .create(
+                            PipeClient.Source.ofStream(stream),
+                            PipeClient.Definition.toQueue(name, stream + name).withFilterPolicy(filter),
+                            StartPosition.latest());
         });
         String longest = "x".repeat((1 << 20) - 10);
         Stream.of("{\"n\":1}", "{\"n\":2}", "\0", longest).forEach(this::put);
@@ -215,13 +219,17 @@ final class ConsumerGroupsTest {
         assertThat(Topics.drain(client, stream + "all"))
                 .map(ReceivedMessage::body)
                 .containsExactly("{\"n\":1}", "{\"n\":2}", "AA==", longest, reference);
-        assertThatThrownBy(() -> groups.createPipe(
-                        stream,
-                        new ConsumerGroupClient.Pipe("bad", stream + "all", "{\"n\":1}"),
-                        StartPosition.oldest()))
+        assertThatThrownBy(() -> client.pipes()
+                        .create(
+                                PipeClient.Source.ofStream(stream),
+                                PipeClient.Definition.toQueue("bad", stream + "all")
+                                        .withFilterPolicy("{\"n\":1}"),
+                                StartPosition.oldest()))
                 .hasMessageContaining("FilterPolicy");
-        groups.deletePipe(stream, "all");
-        assertThat(groups.pipes(stream)).map(ConsumerGroupClient.Pipe::name).containsExactly("large");
+        client.pipes().delete(PipeClient.Source.ofStream(stream), "all");
+        assertThat(client.pipes().list(PipeClient.Source.ofStream(stream)))
+                .map(pipe -> pipe.definition().name())
+                .containsExactly("large");
     }
 
     @Test
@@ -249,8 +257,11 @@ final class ConsumerGroupsTest {
         List<String> before = leases();
 
         until(() -> {
-            var request = TransferLeaderRequest.newBuilder().setTabletId(0).setNodeId(cluster.otherThan(cluster.catalogLeader()).id()).build();
-client.services().call(AdminServiceGrpc.getTransferLeaderMethod(), request);
+            var request = TransferLeaderRequest.newBuilder()
+                    .setTabletId(0)
+                    .setNodeId(cluster.otherThan(cluster.catalogLeader()).id())
+                    .build();
+            client.services().call(AdminServiceGrpc.getTransferLeaderMethod(), request);
             return true;
         });
         records.put();
@@ -274,7 +285,11 @@ client.services().call(AdminServiceGrpc.getTransferLeaderMethod(), request);
                     .during(Duration.ofSeconds(6))
                     .atMost(Duration.ofMinutes(2))
                     .until(() -> {
-                        long index = client.services().call(AdminServiceGrpc.getListTabletsMethod()).getTablets(0).getReplicas(0).getCommitIndex();
+                        long index = client.services()
+                                .call(AdminServiceGrpc.getListTabletsMethod())
+                                .getTablets(0)
+                                .getReplicas(0)
+                                .getCommitIndex();
                         return last.getAndSet(index) == index;
                     });
 

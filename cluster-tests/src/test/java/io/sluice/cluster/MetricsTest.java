@@ -8,7 +8,7 @@ import io.sluice.api.v1.AccountQuota;
 import io.sluice.api.v1.AccountServiceGrpc;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SetQuotaRequest;
-import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.TopicMessage;
@@ -137,7 +137,11 @@ final class MetricsTest {
     static void useATopicAndAStream(SluiceClient client, String name) {
         client.topics().publish(client.topics().createTopic(name), TopicMessage.of("body"));
         client.streams().createStream(name, 1);
-        client.consumerGroups().createPipe(name, new ConsumerGroupClient.Pipe("p", name, ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(name),
+                        PipeClient.Definition.toQueue("p", name),
+                        StartPosition.oldest());
     }
 
     private static double messages(Metrics metrics, String state) {

@@ -27,7 +27,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -79,7 +78,7 @@ record StoredJobs(Cluster cluster, SluiceClient client) {
 
     private static PipeClient.Definition definition(TestHandler handler) {
         HttpHandler lambda = HttpHandler.at(handler.url()).withFormat("lambda").withBatchSize(1);
-        return new PipeClient.Definition(PIPE, "", Optional.of(lambda), FILTER);
+        return PipeClient.Definition.toHandler(PIPE, lambda).withFilterPolicy(FILTER);
     }
 
     private TestHandler.Response hideOrRefuse(TestHandler.Request request) {

@@ -16,7 +16,6 @@ import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscribeToShardRequest;
 import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.client.AccessCredentials;
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.HttpHandler;
 import io.sluice.client.OutgoingRecord;
 import io.sluice.client.PipeClient;
@@ -91,12 +90,14 @@ final class FanoutAccessTest {
                 SluiceClient sender = client(OWN, "sqs:*", "kinesis:CreatePipe")) {
             own.streams().createStream("grouped", 1);
             own.queues().createQueue("grouped");
-            var pipe = new ConsumerGroupClient.Pipe("p", "grouped", "");
+            var pipe = PipeClient.Definition.toQueue("p", "grouped");
             var options = StreamConsumerOptions.of("grouped", "g").withDeadLetters("grouped", 1);
 
-            assertThatThrownBy(() -> reader.consumerGroups().createPipe("grouped", pipe, StartPosition.oldest()))
+            assertThatThrownBy(() ->
+                            reader.pipes().create(PipeClient.Source.ofStream("grouped"), pipe, StartPosition.oldest()))
                     .hasMessageContaining("sqs:sendmessage");
-            assertThatThrownBy(() -> sender.consumerGroups().createPipe("grouped", pipe, StartPosition.oldest()))
+            assertThatThrownBy(() ->
+                            sender.pipes().create(PipeClient.Source.ofStream("grouped"), pipe, StartPosition.oldest()))
                     .hasMessageContaining("kinesis:getrecords");
             assertThatThrownBy(reader.consumerGroups().consume(options, lease -> record -> {})::await)
                     .hasMessageContaining("sqs:sendmessage");
@@ -270,8 +271,7 @@ final class FanoutAccessTest {
     void aLinkNeedsNoKeyButMustBeKnown() throws Exception {
         Cluster keyed = CLUSTER.get();
         try (SluiceClient owner = AccessKeys.client(
-                keyed,
-                AccessKeys.create(keyed, "333333333333", List.of("sns:*", "sqs:SendMessage")))) {
+                keyed, AccessKeys.create(keyed, "333333333333", List.of("sns:*", "sqs:SendMessage")))) {
             TopicClient topics = owner.topics();
             topics.createTopic("links");
             String mail = topics.subscribe("links", "email", "reader@example.org", Map.of());

@@ -3,6 +3,7 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamConsumer;
@@ -62,7 +63,11 @@ final class GroupFaultsTest {
     @Timeout(600)
     void eachRecordIsProcessedInOrderAndRepeatedOnlyAfterItsCheckpoint() throws Exception {
         cluster.createQueue(QUEUE, Map.of("FifoQueue", "true"));
-        groups.createPipe(STREAM, new ConsumerGroupClient.Pipe("p", QUEUE, ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(STREAM),
+                        PipeClient.Definition.toQueue("p", QUEUE),
+                        StartPosition.oldest());
         Future<?> writing = writer.scheduleWithFixedDelay(records::put, 0, 300, TimeUnit.MILLISECONDS);
         String all = cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(","));
         ForeignClient python = ClientPackage.PYTHON.program("group_consumer");

@@ -3,8 +3,8 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamConsumer;
@@ -103,8 +103,11 @@ final class TieredReadersTest {
     private static void readByGroupAndPipe(Cluster cluster, SluiceClient client, NumberedRecords records) {
         String queue = STREAM + ".fifo";
         cluster.createQueue(queue, Map.of("FifoQueue", "true"));
-        client.consumerGroups()
-                .createPipe(STREAM, new ConsumerGroupClient.Pipe("p", queue, ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(STREAM),
+                        PipeClient.Definition.toQueue("p", queue),
+                        StartPosition.oldest());
         GroupHistory history = new GroupHistory();
         StreamConsumer member =
                 client.consumerGroups().consume(StreamConsumerOptions.of(STREAM, "g"), history.processors("a"));

@@ -2,7 +2,7 @@ package io.sluice.cluster.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StartPosition;
@@ -36,7 +36,11 @@ public final class GroupLoad implements AutoCloseable {
         this.queue = name + ".fifo";
         this.records = new NumberedRecords(client, name, 2);
         cluster.createQueue(queue, Map.of("FifoQueue", "true"));
-        client.consumerGroups().createPipe(name, new ConsumerGroupClient.Pipe("p", queue, ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(name),
+                        PipeClient.Definition.toQueue("p", queue),
+                        StartPosition.oldest());
         ItemCounter counter = new ItemCounter(cluster, name);
         counter.createTable();
         this.members = Stream.of("a", "b")

@@ -2,9 +2,9 @@ package io.sluice.cluster.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.ShardReader;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
@@ -45,8 +45,11 @@ public final class NumberedWrites implements AutoCloseable {
             client.topics().subscribe(name, name + suffix, Map.of("RawMessageDelivery", "true"));
         }
         client.queues().createQueue(name + PIPED);
-        client.consumerGroups()
-                .createPipe(name, new ConsumerGroupClient.Pipe("p", name + PIPED, ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(name),
+                        PipeClient.Definition.toQueue("p", name + PIPED),
+                        StartPosition.oldest());
         ItemCounter counter = new ItemCounter(cluster, name);
         counter.createTable();
         this.writing = CompletableFuture.runAsync(

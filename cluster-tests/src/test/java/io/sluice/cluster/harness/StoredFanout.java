@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.hash.Hashing;
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.MessageAttribute;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.ShardInfo;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
@@ -51,8 +51,11 @@ public final class StoredFanout {
         client.topics().createTopic(FIFO_TOPIC, Map.of("ContentBasedDeduplication", "true"), Map.of());
         client.streams().createStream(STREAM, 2, Map.of("team", "red"));
         client.streams().setRetention(STREAM, Duration.ofDays(30));
-        client.consumerGroups()
-                .createPipe(STREAM, new ConsumerGroupClient.Pipe("p", PIPED, "{\"n\":[1]}"), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(STREAM),
+                        PipeClient.Definition.toQueue("p", PIPED).withFilterPolicy("{\"n\":[1]}"),
+                        StartPosition.oldest());
         counter.createTable();
         assertThat(counter.increment()).isOne();
         write("before the split");
@@ -102,7 +105,11 @@ public final class StoredFanout {
         all.put("stream tags", client.streams().tags(STREAM));
         all.put("shards", client.streams().shards(STREAM));
         all.put("records", records());
-        all.put("pipes", client.consumerGroups().pipes(STREAM));
+        all.put(
+                "pipes",
+                client.pipes().list(PipeClient.Source.ofStream(STREAM)).stream()
+                        .map(PipeClient.Info::definition)
+                        .toList());
         all.put(
                 "checkpoints",
                 client.consumerGroups().describe(STREAM, CONSUMER_GROUP).shards().stream()

@@ -3,9 +3,9 @@ package io.sluice.cluster.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.ReceiveOptions;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceClient;
@@ -101,9 +101,11 @@ final class QueueLimitsApiTest {
         client.streams().createStream("limit-stream", 1);
         client.streams().put("limit-stream", OutgoingRecord.of("key", "second"));
 
-        client.consumerGroups()
-                .createPipe(
-                        "limit-stream", new ConsumerGroupClient.Pipe("p", "limit-piped", ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream("limit-stream"),
+                        PipeClient.Definition.toQueue("p", "limit-piped"),
+                        StartPosition.oldest());
 
         await().atMost(Cluster.HEALTHY_WITHIN)
                 .untilAsserted(() -> assertThat(api.call("ConsumerGroup/ListPipes", "{streamName: 'limit-stream'}")

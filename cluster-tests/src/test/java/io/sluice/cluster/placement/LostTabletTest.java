@@ -2,7 +2,7 @@ package io.sluice.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.cluster.harness.Cluster;
@@ -52,8 +52,11 @@ final class LostTabletTest {
             operator.run("topic subscribe events kept --raw");
             cluster.createQueue("piped.fifo", Map.of("FifoQueue", "true"));
             NumberedRecords records = new NumberedRecords(client, "clicks", 5);
-            client.consumerGroups()
-                    .createPipe("clicks", new ConsumerGroupClient.Pipe("p", "piped.fifo", ""), StartPosition.oldest());
+            client.pipes()
+                    .create(
+                            PipeClient.Source.ofStream("clicks"),
+                            PipeClient.Definition.toQueue("p", "piped.fifo"),
+                            StartPosition.oldest());
             putAndPipe(client, records);
             assertDeadLetterArrives(client, "lost");
             assertThat(operator.attempt("queue create own --dedicated").output())

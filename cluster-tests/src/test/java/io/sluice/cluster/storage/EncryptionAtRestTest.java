@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.api.v1.PublishRequest;
 import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.BrowseOptions;
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.MessageAttribute;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamReader;
@@ -129,7 +129,11 @@ final class EncryptionAtRestTest {
                                 "{\"text\": [{\"prefix\": \"MARK\"}]}"));
         client.topics()
                 .subscribe(name, "kinesis", client.streams().describe(name).arn(), Map.of());
-        client.consumerGroups().createPipe(name, new ConsumerGroupClient.Pipe("p", name, ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream(name),
+                        PipeClient.Definition.toQueue("p", name),
+                        StartPosition.oldest());
 
         client.queues()
                 .send(

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
@@ -176,8 +176,11 @@ final class UnreadableItemsTest {
 
     private void aPipeStopsAndSaysWhy() {
         client.streams().put("ledger", OutgoingRecord.of("key", "sound"));
-        client.consumerGroups()
-                .createPipe("ledger", new ConsumerGroupClient.Pipe("p", "piped", ""), StartPosition.oldest());
+        client.pipes()
+                .create(
+                        PipeClient.Source.ofStream("ledger"),
+                        PipeClient.Definition.toQueue("p", "piped"),
+                        StartPosition.oldest());
 
         eventually(() ->
                 assertThat(operator.run("stream group describe ledger pipe:p")).contains(lostKey));

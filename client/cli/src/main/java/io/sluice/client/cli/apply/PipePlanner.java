@@ -199,15 +199,14 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
                 .toArray(String[]::new));
         String filter = given.member("filter").textOrJson(YamlValue.Scalars.TYPED);
         return toHandler
-                ? new PipeClient.Definition(
-                        given.name(),
-                        "",
-                        Optional.of(handler(given)),
-                        filter,
-                        Secrets.isGiven(given) && !secrets.isKept(given.member("secret"), exists)
-                                ? secrets.read(given)
-                                : "")
-                : new PipeClient.Definition(given.name(), queue(given.member("queue")), Optional.empty(), filter);
+                ? PipeClient.Definition.toHandler(given.name(), handler(given))
+                        .withFilterPolicy(filter)
+                        .withSigningSecret(
+                                Secrets.isGiven(given) && !secrets.isKept(given.member("secret"), exists)
+                                        ? secrets.read(given)
+                                        : "")
+                : PipeClient.Definition.toQueue(given.name(), queue(given.member("queue")))
+                        .withFilterPolicy(filter);
     }
 
     private HttpHandler handler(YamlValue given) {
