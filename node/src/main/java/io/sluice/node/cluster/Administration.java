@@ -1,12 +1,12 @@
 package io.sluice.node.cluster;
 
+import io.sluice.api.v1.ListNodesResponse;
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.node.cluster.replica.Comparison;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.model.catalog.MemberState;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
  * fail with {@code ProposeFailure}, or with {@link Refusal} if the request is invalid or cannot be fulfilled.
  */
 public interface Administration {
-    /** The nodes, ordered by id. */
-    CompletableFuture<ClusterStatus> nodes(long deadlineNanos);
+    /** The nodes, ordered by id, as this node sees them. It does not say which calls the APIs accept. */
+    CompletableFuture<ListNodesResponse> nodes(long deadlineNanos);
 
     /** The tablets, ordered by number. */
     CompletableFuture<List<TabletStatus>> tablets(long deadlineNanos);
@@ -34,78 +34,6 @@ public interface Administration {
 
     /** Compares all rows of all replicas of a tablet. */
     CompletableFuture<Comparison> compare(TabletId tablet, long deadlineNanos);
-
-    /** The cluster's id and its nodes. */
-    record ClusterStatus(String clusterId, long epoch, List<NodeStatus> nodes) {
-        public ClusterStatus {
-            nodes = List.copyOf(nodes);
-        }
-    }
-
-    /**
-     * A node as seen from this node. If it does not answer, numbers are 0 and texts empty.
-     *
-     * @param grpcAddress {@code host:port}, as are the other addresses
-     * @param format newest format version that the node's software supports
-     * @param clockDifferenceMillis how far the node's clock is ahead of cluster time; negative if behind
-     * @param slowDisk why the node's disk counts as slow; empty if it does not
-     * @param unfitToLead why the node leads only where no other can; empty if it is fit
-     */
-    record NodeStatus(
-            NodeId node,
-            String grpcAddress,
-            String httpAddress,
-            String peerAddress,
-            boolean reachable,
-            boolean draining,
-            int tabletsLed,
-            int tabletsHeld,
-            long uptimeMillis,
-            String version,
-            int format,
-            long clockDifferenceMillis,
-            MemberState state,
-            int tabletsVoting,
-            Disk disk,
-            boolean warmingUp,
-            String slowDisk,
-            String unfitToLead) {}
-
-    /** The file system of a node's data directory, and the newest restore point that was read from it. */
-    record Disk(long freeBytes, long bytes, boolean low, long garbageBytes, long lastBackupMillis) {}
-
-    /**
-     * A tablet as reported by its replicas.
-     *
-     * @param format format version in force; 0 if no replica answers
-     */
-    record TabletStatus(
-            TabletId tablet,
-            Optional<NodeId> leader,
-            long term,
-            long resources,
-            List<ReplicaStatus> replicas,
-            int format) {
-        public TabletStatus {
-            replicas = List.copyOf(replicas);
-        }
-    }
-
-    /**
-     * A replica; numbers are 0 if its node does not answer.
-     *
-     * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@code STARTING}
-     * @param snapshotIndex last log index covered by the snapshot on its disk
-     * @param lagEntries how many entries it is behind the leader's commit index
-     */
-    record ReplicaStatus(
-            NodeId node,
-            boolean reachable,
-            String role,
-            long commitIndex,
-            long appliedIndex,
-            long snapshotIndex,
-            long lagEntries) {}
 
     /** A request that was refused. Has no stack trace, because it is an expected answer. */
     final class Refusal extends RuntimeException {

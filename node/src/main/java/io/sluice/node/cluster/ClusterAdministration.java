@@ -1,6 +1,9 @@
 package io.sluice.node.cluster;
 
 import io.netty.util.Timer;
+import io.sluice.api.v1.ListNodesResponse;
+import io.sluice.api.v1.ReplicaStatus;
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.node.cluster.Administration.Refusal.Reason;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.replica.Comparison;
@@ -69,7 +72,7 @@ public final class ClusterAdministration implements Administration {
     }
 
     @Override
-    public CompletableFuture<ClusterStatus> nodes(long deadlineNanos) {
+    public CompletableFuture<ListNodesResponse> nodes(long deadlineNanos) {
         return asCluster(router.describeForReport(deadlineNanos)).thenCombine(statusPoll.take(), this::nodes);
     }
 
@@ -200,9 +203,10 @@ public final class ClusterAdministration implements Administration {
         });
     }
 
-    private ClusterStatus nodes(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
-        List<NodeStatus> nodes = new ArrayList<>();
+    private ListNodesResponse nodes(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
         Membership membership = members.membership();
+        var nodes =
+                ListNodesResponse.newBuilder().setClusterId(cluster.clusterId()).setEpoch(membership.epoch());
         for (ClusterMember one : membership.members()) {
             NodeId node = one.node();
             NodeAddress address = members.address(node);
@@ -210,35 +214,35 @@ public final class ClusterAdministration implements Administration {
                     cluster.members().stream().anyMatch(member -> member.node().equals(node) && member.draining());
             StatusResponse status = statuses.get(node);
             StatusResponse known = status == null ? StatusResponse.getDefaultInstance() : status;
-            nodes.add(new NodeStatus(
-                    node,
-                    address.grpc(),
-                    address.http(),
-                    address.peer(),
-                    status != null,
-                    draining,
-                    (int) led(known),
-                    known.getReplicasCount(),
-                    known.getUptimeMillis(),
-                    known.getVersion(),
-                    status == null ? 0 : Math.max(Format.FIRST, status.getFormat()),
-                    known.getClockDifferenceMillis(),
-                    one.state(),
-                    (int) Statuses.leaders(statuses).values().stream()
-                            .filter(leader ->
-                                    leader.getVotersList().contains(one.peer().toString()))
-                            .count(),
-                    new Administration.Disk(
-                            known.getDiskFreeBytes(),
-                            known.getDiskBytes(),
-                            known.getDiskLow(),
-                            known.getGarbageBytes(),
-                            known.getLastBackupMillis()),
-                    Statuses.warmsUp(known),
-                    known.getSlowDisk(),
-                    Statuses.unfitToLead(known)));
+            long votes = Statuses.leaders(statuses).values().stream()
+                    .filter(leader -> leader.getVotersList().contains(one.peer().toString()))
+                    .count();
+            nodes.addNodesBuilder()
+                    .setNodeId(node.value())
+                    .setGrpcAddress(address.grpc())
+                    .setHttpAddress(address.http())
+                    .setPeerAddress(address.peer())
+                    .setRaftAddress(address.peer())
+                    .setMemberState(one.state().name())
+                    .setReachable(status != null)
+                    .setDraining(draining)
+                    .setTabletsLed((int) led(known))
+                    .setTabletsHeld(known.getReplicasCount())
+                    .setTabletsVoting((int) votes)
+                    .setUptimeMillis(known.getUptimeMillis())
+                    .setVersion(known.getVersion())
+                    .setFormat(known.getFormat())
+                    .setClockDifferenceMillis(known.getClockDifferenceMillis())
+                    .setDiskFreeBytes(known.getDiskFreeBytes())
+                    .setDiskBytes(known.getDiskBytes())
+                    .setDiskLow(known.getDiskLow())
+                    .setGarbageBytes(known.getGarbageBytes())
+                    .setLastBackupMillis(known.getLastBackupMillis())
+                    .setWarmingUp(Statuses.warmsUp(known))
+                    .setSlowDisk(known.getSlowDisk())
+                    .setUnfitToLead(Statuses.unfitToLead(known));
         }
-        return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
+        return nodes.build();
     }
 
     private List<NodeId> holders(CatalogReply.Cluster cluster, TabletId tablet) {
@@ -246,7 +250,7 @@ public final class ClusterAdministration implements Administration {
     }
 
     private TabletStatus tablet(KnownTablet tablet, List<NodeId> holders, SortedMap<NodeId, StatusResponse> statuses) {
-        Optional<NodeId> leader = Optional.empty();
+        String leader = "";
         long term = 0;
         long commit = 0;
         for (var one : statuses.entrySet()) {
@@ -256,7 +260,7 @@ public final class ClusterAdministration implements Administration {
                     && report.get().getRole().equals(LEADER)
                     && report.get().getReady()
                     && report.get().getTerm() >= term) {
-                leader = Optional.of(one.getKey());
+                leader = one.getKey().value();
                 term = report.get().getTerm();
                 commit = report.get().getCommitIndex();
             }
@@ -272,16 +276,24 @@ public final class ClusterAdministration implements Administration {
             long lag = report.isPresent() ? Math.max(0, commit - known.getAppliedIndex()) : 0;
             // A lagging replica may not have applied the entry that raises the format.
             format = Math.max(format, report.isPresent() ? Math.max(Format.FIRST, known.getFormat()) : 0);
-            replicas.add(new ReplicaStatus(
-                    node,
-                    report.isPresent(),
-                    known.getRole(),
-                    known.getCommitIndex(),
-                    known.getAppliedIndex(),
-                    known.getSnapshotIndex(),
-                    lag));
+            replicas.add(ReplicaStatus.newBuilder()
+                    .setNodeId(node.value())
+                    .setReachable(report.isPresent())
+                    .setRole(known.getRole())
+                    .setCommitIndex(known.getCommitIndex())
+                    .setAppliedIndex(known.getAppliedIndex())
+                    .setSnapshotIndex(known.getSnapshotIndex())
+                    .setLagEntries(lag)
+                    .build());
         }
-        return new TabletStatus(tablet.tablet(), leader, term, tablet.resources(), replicas, format);
+        return TabletStatus.newBuilder()
+                .setTabletId(tablet.tablet().value())
+                .setLeaderNodeId(leader)
+                .setTerm(term)
+                .setResources(tablet.resources())
+                .addAllReplicas(replicas)
+                .setFormat(format)
+                .build();
     }
 
     private static Optional<ReplicaReport> report(StatusResponse status, TabletId tablet) {

@@ -22,12 +22,14 @@ import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.api.v1.CompareReplicasRequest;
 import io.sluice.api.v1.DrainNodeRequest;
 import io.sluice.api.v1.ListNodesRequest;
+import io.sluice.api.v1.ListNodesResponse;
 import io.sluice.api.v1.ListQueuesRequest;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.PurgeQueueRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.ReplicaVerdict;
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -50,7 +52,6 @@ import io.sluice.node.fixture.Http2Settings;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.state.StateDigest;
 import java.io.IOException;
@@ -267,40 +268,17 @@ final class EdgeServerTest {
         private static final NodeId NODE = new NodeId("n1");
 
         @Override
-        public CompletableFuture<ClusterStatus> nodes(long deadlineNanos) {
-            return CompletableFuture.completedFuture(new ClusterStatus(
-                    "c1",
-                    0,
-                    List.of(new NodeStatus(
-                            NODE,
-                            "g",
-                            "h",
-                            "p",
-                            true,
-                            false,
-                            1,
-                            2,
-                            5,
-                            "0.1.0",
-                            2,
-                            0,
-                            MemberState.ACTIVE,
-                            2,
-                            new Administration.Disk(0, 0, false, 0, 0),
-                            false,
-                            "",
-                            ""))));
+        public CompletableFuture<ListNodesResponse> nodes(long deadlineNanos) {
+            var nodes = ListNodesResponse.newBuilder().setClusterId("c1");
+            nodes.addNodesBuilder().setNodeId(NODE.value()).setUptimeMillis(5);
+            return CompletableFuture.completedFuture(nodes.build());
         }
 
         @Override
         public CompletableFuture<List<TabletStatus>> tablets(long deadlineNanos) {
-            return CompletableFuture.completedFuture(List.of(new TabletStatus(
-                    TabletId.CATALOG,
-                    Optional.empty(),
-                    3,
-                    9,
-                    List.of(new ReplicaStatus(NODE, true, "CANDIDATE", 8, 7, 6, 4)),
-                    1)));
+            var tablet = TabletStatus.newBuilder();
+            tablet.addReplicasBuilder().setNodeId(NODE.value()).setLagEntries(4);
+            return CompletableFuture.completedFuture(List.of(tablet.build()));
         }
 
         @Override

@@ -13,11 +13,8 @@ import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListNodesResponse;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.ListTabletsResponse;
-import io.sluice.api.v1.NodeStatus;
 import io.sluice.api.v1.ReplicaDigest;
-import io.sluice.api.v1.ReplicaStatus;
 import io.sluice.api.v1.ReplicaVerdict;
-import io.sluice.api.v1.TabletStatus;
 import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.api.v1.TransferLeaderResponse;
 import io.sluice.node.cluster.Administration;
@@ -28,7 +25,6 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.keys.AccessKeyOperations;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -79,69 +75,15 @@ public final class AdminEndpoint implements BindableService {
     }
 
     private CompletableFuture<ListNodesResponse> listNodes(ApiCall call, ListNodesRequest request) {
-        return call.await(administration.nodes(call.deadlineNanos())).thenApply(cluster -> {
-            ListNodesResponse.Builder response = ListNodesResponse.newBuilder()
-                    .setClusterId(cluster.clusterId())
-                    .setAwsAccess(access.name())
-                    .setEpoch(cluster.epoch());
-            for (Administration.NodeStatus node : cluster.nodes()) {
-                response.addNodes(NodeStatus.newBuilder()
-                        .setNodeId(node.node().value())
-                        .setGrpcAddress(node.grpcAddress())
-                        .setHttpAddress(node.httpAddress())
-                        .setPeerAddress(node.peerAddress())
-                        .setReachable(node.reachable())
-                        .setDraining(node.draining())
-                        .setWarmingUp(node.warmingUp())
-                        .setSlowDisk(node.slowDisk())
-                        .setUnfitToLead(node.unfitToLead())
-                        .setTabletsLed(node.tabletsLed())
-                        .setTabletsHeld(node.tabletsHeld())
-                        .setUptimeMillis(node.uptimeMillis())
-                        .setDiskFreeBytes(node.disk().freeBytes())
-                        .setDiskBytes(node.disk().bytes())
-                        .setDiskLow(node.disk().low())
-                        .setGarbageBytes(node.disk().garbageBytes())
-                        .setLastBackupMillis(node.disk().lastBackupMillis())
-                        .setVersion(node.version())
-                        .setFormat(node.format())
-                        .setRaftAddress(node.peerAddress())
-                        .setMemberState(node.state().name())
-                        .setTabletsVoting(node.tabletsVoting())
-                        .setClockDifferenceMillis(node.clockDifferenceMillis()));
-            }
-            return response.build();
-        });
+        return call.await(administration.nodes(call.deadlineNanos()))
+                .thenApply(
+                        nodes -> nodes.toBuilder().setAwsAccess(access.name()).build());
     }
 
     private CompletableFuture<ListTabletsResponse> listTablets(ApiCall call, ListTabletsRequest request) {
-        return call.await(administration.tablets(call.deadlineNanos())).thenApply(tablets -> {
-            ListTabletsResponse.Builder response = ListTabletsResponse.newBuilder();
-            for (Administration.TabletStatus tablet : tablets) {
-                response.addTablets(show(tablet));
-            }
-            return response.build();
-        });
-    }
-
-    private static TabletStatus show(Administration.TabletStatus tablet) {
-        TabletStatus.Builder shown = TabletStatus.newBuilder()
-                .setTabletId(tablet.tablet().value())
-                .setLeaderNodeId(tablet.leader().map(NodeId::value).orElse(""))
-                .setTerm(tablet.term())
-                .setResources(tablet.resources())
-                .setFormat(tablet.format());
-        for (Administration.ReplicaStatus replica : tablet.replicas()) {
-            shown.addReplicas(ReplicaStatus.newBuilder()
-                    .setNodeId(replica.node().value())
-                    .setReachable(replica.reachable())
-                    .setRole(replica.role())
-                    .setCommitIndex(replica.commitIndex())
-                    .setAppliedIndex(replica.appliedIndex())
-                    .setSnapshotIndex(replica.snapshotIndex())
-                    .setLagEntries(replica.lagEntries()));
-        }
-        return shown.build();
+        return call.await(administration.tablets(call.deadlineNanos()))
+                .thenApply(tablets ->
+                        ListTabletsResponse.newBuilder().addAllTablets(tablets).build());
     }
 
     private CompletableFuture<TransferLeaderResponse> transferLeader(ApiCall call, TransferLeaderRequest request) {
