@@ -64,15 +64,21 @@ public enum QueueAttribute {
     private final Values values;
 
     private final Shown shown;
+    private final int formatMin;
 
     QueueAttribute(String awsName, Kind kind) {
         this(awsName, new Values(kind, 0, 0, List.of(), ""), Shown.IF_SET);
     }
 
     QueueAttribute(String awsName, Values values, Shown shown) {
+        this(awsName, values, shown, Format.LOWEST_SERVED);
+    }
+
+    QueueAttribute(String awsName, Values values, Shown shown, int formatMin) {
         this.awsName = awsName;
         this.values = values;
         this.shown = shown;
+        this.formatMin = formatMin;
     }
 
     /** Determines how a value is validated. */
@@ -113,6 +119,11 @@ public enum QueueAttribute {
 
     public String awsName() {
         return awsName;
+    }
+
+    /** From this format on, every node knows the attribute, so it can be set. */
+    public int formatMin() {
+        return formatMin;
     }
 
     public Kind kind() {

@@ -11,11 +11,15 @@ import io.sluice.node.edge.protection.Protections;
 import io.sluice.node.edge.queue.policy.QueueDocuments;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.CanonicalPolicy;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.PolicySyntax;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +73,16 @@ final class QueueAttributes {
         return oneEncryption(checked, creating);
     }
 
-    /** Refuses valid attributes that promise a protection which would not exist. */
-    static void requireEffect(ApiCall call, Map<String, String> given) {
+    /** Refuses valid attributes that some node would ignore, or that promise a protection which would not exist. */
+    static void requireEffect(ApiCall call, Map<String, String> given, QueueRouting routing) {
+        int needed = given.keySet().stream()
+                .flatMap(name -> QueueAttribute.named(name).stream())
+                .mapToInt(QueueAttribute::formatMin)
+                .max()
+                .orElse(Format.LOWEST_SERVED);
+        if (needed > Math.max(Format.LOWEST_SERVED, routing.format(TabletId.CATALOG))) {
+            throw ProposeFailure.laterFormat(TabletId.CATALOG, needed, routing.format(TabletId.CATALOG));
+        }
         Protections.requireEnforced(
                 call, ErrorShape.INVALID_ATTRIBUTE_VALUE, withoutMark(QueueAttribute.POLICY.in(given)));
     }

@@ -93,7 +93,7 @@ final class QueueLifecycle {
                                 .then(tags -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_QUEUE, name)
                                         .then(id -> Validated.good(new Plan(name, attributes, tags, id))))));
         if (plan instanceof Validated.Good) {
-            QueueAttributes.requireEffect(call, request.getAttributesMap());
+            QueueAttributes.requireEffect(call, request.getAttributesMap(), routing);
         }
         return plan;
     }

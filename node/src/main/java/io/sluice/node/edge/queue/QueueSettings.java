@@ -55,7 +55,7 @@ final class QueueSettings {
             SortedMap<String, String> attributes = QueueAttributes.forSet(
                             request.getAttributesMap(), locatedQueue.isFifo())
                     .orThrow();
-            QueueAttributes.requireEffect(call, request.getAttributesMap());
+            QueueAttributes.requireEffect(call, request.getAttributesMap(), routing);
             return ids.of(call, request.getRequestId(), ApiOperation.SET_QUEUE_ATTRIBUTES, locatedQueue.name())
                     .compose(id -> targets.find(call, attributes, locatedQueue.name())
                             .thenCompose(redrive -> set(call, locatedQueue, id, attributes, redrive)));
