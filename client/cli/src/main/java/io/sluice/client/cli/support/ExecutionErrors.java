@@ -87,7 +87,7 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
                 case "OverLimit", "LimitExceededException" ->
                     "rejected with " + rejected.code() + ": make room, raise the limit, or try again later";
                 case "UNIMPLEMENTED" ->
-                    "use the gRPC port of the node, the first of its four; if you already do, upgrade the node";
+                    "use the gRPC port of the node, the first of its three; if you already do, upgrade the node";
                 default -> "rejected with " + rejected.code() + ": change the request";
             };
         }
