@@ -500,7 +500,7 @@ type SendMessageBatchRequest struct {
 	Entries []*SendMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	// Extension, ignored by release 0.1.0: in a FIFO queue a failed entry also fails later ones of its message group.
+	// Extension: in a FIFO queue a failed entry also fails later ones of its message group.
 	StopGroupAtFailure bool `protobuf:"varint,90,opt,name=stop_group_at_failure,json=stopGroupAtFailure,proto3" json:"stop_group_at_failure,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -665,7 +665,7 @@ type SendMessageBatchResponse struct {
 	Successful []*SendMessageBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
 	// Entries that failed.
 	Failed []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
-	// Extension: how many entries of a batch every node accepts. Release 0.1.0 leaves it 0, and accepts 10.
+	// Extension: how many entries a batch may have.
 	MaxEntries    int32 `protobuf:"varint,90,opt,name=max_entries,json=maxEntries,proto3" json:"max_entries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1828,7 +1828,7 @@ type ConsumeRequest_Heartbeat struct {
 }
 
 type ConsumeRequest_Finish struct {
-	// Ends the stream; only after ConsumeStarted.returns_unseen.
+	// Ends the stream.
 	Finish *ConsumeFinish `protobuf:"bytes,81,opt,name=finish,proto3,oneof"`
 }
 
@@ -2382,9 +2382,9 @@ type ConsumeStarted struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Id of the node that serves the stream.
 	NodeId string `protobuf:"bytes,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
-	// Whether the stream is a session; false from a node that does not support sessions.
+	// Whether the stream is a session.
 	Session bool `protobuf:"varint,80,opt,name=session,proto3" json:"session,omitempty"`
-	// Whether ConsumeRelease.unseen and ConsumeFinish are understood; false until an upgrade from 0.1.0 is finalized.
+	// Always true: ConsumeRelease.unseen and ConsumeFinish are understood.
 	ReturnsUnseen bool `protobuf:"varint,81,opt,name=returns_unseen,json=returnsUnseen,proto3" json:"returns_unseen,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

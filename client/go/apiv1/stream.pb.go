@@ -1376,7 +1376,7 @@ type GetRecordsRequest struct {
 	DryRun bool `protobuf:"varint,5,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
 	// Waits up to this long, at most 1000, for a first record. The response may then lack the newest records.
 	WaitMillis int32 `protobuf:"varint,6,opt,name=wait_millis,json=waitMillis,proto3" json:"wait_millis,omitempty"`
-	// Asks for `batches` instead of `records`, which is cheaper for both sides. Older nodes ignore it.
+	// Asks for `batches` instead of `records`, which is cheaper for both sides.
 	Packed bool `protobuf:"varint,7,opt,name=packed,proto3" json:"packed,omitempty"`
 	// Up to 99 positions in other shards of the stream. All share the limits, and a record in any of them ends the wait.
 	MoreShardIterators []string `protobuf:"bytes,8,rep,name=more_shard_iterators,json=moreShardIterators,proto3" json:"more_shard_iterators,omitempty"`
@@ -1486,7 +1486,7 @@ type GetRecordsResponse struct {
 	// The records in order, if they were asked for packed.
 	Batches []*RecordBatch `protobuf:"bytes,6,rep,name=batches,proto3" json:"batches,omitempty"`
 	// One response for each of `more_shard_iterators`, in order. The last are missing if the limits left no room for
-	// them, and all if the node is older; ask for those again.
+	// them; ask for those again.
 	MoreShards    []*GetRecordsResponse `protobuf:"bytes,7,rep,name=more_shards,json=moreShards,proto3" json:"more_shards,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1406,7 +1406,7 @@ type PublishBatchRequest struct {
 	// Reaches queues as `AWSTraceHeader`. Ignored unless it is up to 1,024 printable ASCII characters.
 	TraceHeader string `protobuf:"bytes,4,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
 	// Extension for FIFO topics: an entry that fails also fails the later entries of its message group, so that the
-	// group gets no gap. Release 0.1.0 ignores it.
+	// group gets no gap.
 	StopGroupAtFailure bool `protobuf:"varint,90,opt,name=stop_group_at_failure,json=stopGroupAtFailure,proto3" json:"stop_group_at_failure,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -2035,7 +2035,7 @@ type PublishBatchRequestEntry struct {
 	MessageDeduplicationId string `protobuf:"bytes,6,opt,name=message_deduplication_id,json=messageDeduplicationId,proto3" json:"message_deduplication_id,omitempty"`
 	// Required on FIFO topics; on standard topics the tenant in fair queues.
 	MessageGroupId string `protobuf:"bytes,7,opt,name=message_group_id,json=messageGroupId,proto3" json:"message_group_id,omitempty"`
-	// Extension: replaces PublishBatchRequest.trace_header for this entry. Release 0.1.0 ignores it.
+	// Extension: replaces PublishBatchRequest.trace_header for this entry.
 	TraceHeader   string `protobuf:"bytes,90,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
