@@ -39,20 +39,9 @@ public record OutgoingMessage(
         systemAttributes = Map.copyOf(systemAttributes);
     }
 
-    /** Creates a message with default priority and retention, and without an idempotency key. */
-    public OutgoingMessage(
-            String body,
-            @Nullable Duration delay,
-            Map<String, MessageAttribute> attributes,
-            Map<String, MessageAttribute> systemAttributes,
-            String groupId,
-            String deduplicationId) {
-        this(body, delay, attributes, systemAttributes, groupId, deduplicationId, null, null, null);
-    }
-
     /** Creates a message with only a body. */
     public static OutgoingMessage of(String body) {
-        return new OutgoingMessage(body, null, Map.of(), Map.of(), "", "");
+        return new OutgoingMessage(body, null, Map.of(), Map.of(), "", "", null, null, null);
     }
 
     /** Returns a copy with this delay. */

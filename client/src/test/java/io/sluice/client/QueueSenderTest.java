@@ -108,7 +108,7 @@ final class QueueSenderTest {
             cluster.node(1).mood(Mood.PAUSED);
             for (int i = 0; i < 5; i++) {
                 CompletableFuture<SentMessage> unused =
-                        sender.send(new OutgoingMessage("m", null, Map.of(), trace, "", ""));
+                        sender.send(new OutgoingMessage("m", null, Map.of(), trace, "", "", null, null, null));
             }
             cluster.node(1).mood(Mood.WELL);
         }

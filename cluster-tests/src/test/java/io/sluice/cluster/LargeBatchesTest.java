@@ -72,7 +72,8 @@ final class LargeBatchesTest {
         queues.sendBatch(
                         queue,
                         BODIES.stream()
-                                .map(body -> new OutgoingMessage(body, null, Map.of(), Map.of(), "g", body))
+                                .map(body ->
+                                        OutgoingMessage.of(body).withGroup("g").withDeduplicationId(body))
                                 .toList())
                 .requireSuccess();
         assertThat(Topics.drain(client, queue)).map(ReceivedMessage::body).isEqualTo(BODIES);

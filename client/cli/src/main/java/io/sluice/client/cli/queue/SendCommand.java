@@ -153,8 +153,8 @@ public final class SendCommand implements Callable<Integer> {
         @Nullable Duration delay = delaySeconds == null ? null : Duration.ofSeconds(delaySeconds);
         List<CompletableFuture<SentMessage>> futures = new ArrayList<>();
         for (String text : texts) {
-            OutgoingMessage message = new OutgoingMessage(text, delay, parsed, Map.of(), group, deduplicationId);
-            message = priority == null ? message : message.withPriority(priority);
+            OutgoingMessage message =
+                    new OutgoingMessage(text, delay, parsed, Map.of(), group, deduplicationId, null, null, priority);
             futures.add(sender.send(terms.apply(message)));
         }
         List<Refusal> refusals = new ArrayList<>();
