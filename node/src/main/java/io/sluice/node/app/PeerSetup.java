@@ -49,13 +49,16 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
         }
         Path file = AccessSetup.sealingFile(config).orElseThrow();
         try {
-            requireSealingFile(config, formerMembers);
+            boolean hasOthers = hasOthers(config, formerMembers);
+            if (hasOthers) {
+                requireSharedFile(config);
+            }
             if (config.access().sealingFile().isEmpty()) {
                 SecretFiles.createIfMissing(file, "", new SecureRandom());
             }
             byte[] secret = SecretSeal.secretOfNodes(file);
             PlaintextWindow window = new PlaintextWindow(System::nanoTime);
-            PlaintextUpgrade upgrade = new PlaintextUpgrade(config.dataDir(), hasOthers(config, formerMembers), window);
+            PlaintextUpgrade upgrade = new PlaintextUpgrade(config.dataDir(), hasOthers, window);
             if (ofAuthority.isPresent()) {
                 // These never use the window. It is closed for good all the same, in case the authority is given up.
                 return new PeerSetup(ofAuthority, Optional.of(upgrade));
@@ -86,8 +89,13 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
 
     /** Refuses a node with access keys that has other members and no sealing file. */
     static void requireSealingFile(NodeConfig config, FormerMembers formerMembers) throws StartException {
-        if (hasOthers(config, formerMembers)
-                && config.access().sealingFile().isEmpty()
+        if (hasOthers(config, formerMembers)) {
+            requireSharedFile(config);
+        }
+    }
+
+    private static void requireSharedFile(NodeConfig config) throws StartException {
+        if (config.access().sealingFile().isEmpty()
                 && AccessSetup.sealingFile(config).filter(Files::notExists).isPresent()) {
             throw new StartException(
                     ExitCode.CONFIG,
