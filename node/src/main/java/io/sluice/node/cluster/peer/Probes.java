@@ -103,7 +103,7 @@ public final class Probes implements AutoCloseable {
     private CompletableFuture<StatusResponse> overRaft(NodeId node, Traffic traffic, StatusRequest request) {
         return members.raftPeers()
                 .find(node)
-                .map(peer -> StatusRequests.overLink(raft, peer, traffic, request)
+                .map(peer -> StatusRequests.overRaft(raft, peer, traffic, request)
                         .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IOException(node + " is no member")));
     }

@@ -25,8 +25,8 @@ final class StatusRequests {
     private final Members members;
     private final Links raft;
 
-    /** The nodes that have links, and have answered their last request. */
-    private final Map<NodeId, PeerId> linked = new ConcurrentHashMap<>();
+    /** The nodes that have answered their last request. */
+    private final Map<NodeId, PeerId> answering = new ConcurrentHashMap<>();
 
     StatusRequests(Members members, Links raft) {
         this.members = members;
@@ -37,23 +37,21 @@ final class StatusRequests {
         StatusRequest request = StatusRequest.newBuilder()
                 .setMember(MembershipCodec.toRecord(members.address(members.self())))
                 .build();
-        PeerId peer = linked.remove(node);
+        PeerId peer = answering.remove(node);
         if (!forwarding.hasBeenIdle() || peer == null) {
             return forwarding.status(request, timeoutMillis);
         }
-        return overLink(raft, peer, Traffic.CONTROL, request);
+        return overRaft(raft, peer, Traffic.CONTROL, request);
     }
 
-    static CompletableFuture<StatusResponse> overLink(Links raft, PeerId peer, Traffic traffic, StatusRequest request) {
+    static CompletableFuture<StatusResponse> overRaft(Links raft, PeerId peer, Traffic traffic, StatusRequest request) {
         BytesValue bytes = BytesValue.of(UnsafeByteOperations.unsafeWrap(request.toByteArray()));
         return raft.call(peer, traffic, Method.STATUS, bytes).thenApply(StatusRequests::parse);
     }
 
     /** Records the answer of the member that was meant. */
     void answered(NodeId node, StatusResponse status) {
-        if (status.getHasLinks()) {
-            linked.put(node, new PeerId(node, status.getIncarnation()));
-        }
+        answering.put(node, new PeerId(node, status.getIncarnation()));
     }
 
     private static StatusResponse parse(BytesValue reply) {
