@@ -87,7 +87,7 @@ final class ClosedListenersTest {
                         "sluice.api.v1.QueueService/ListQueues",
                         "JSON sluice.api.v1.AdminService/ListNodes",
                         "sluice.peer.v1.PeerService/Status",
-                        Stranger.RAFT_LINK);
+                        Stranger.RAFT_CONNECTION);
     }
 
     private static Map<String, String> answersOfLocalCluster(int nodes, String option) throws Exception {

@@ -32,11 +32,11 @@ import javax.net.ssl.SSLContext;
 
 /** Calls a port on loopback in every way that a node knows, with and without TLS, and shows no credential. */
 final class Stranger {
-    static final String RAFT_LINK = "a Raft link";
+    static final String RAFT_CONNECTION = "a Raft connection";
 
     private static final String HOST = "127.0.0.1";
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
-    private static final byte[] LINK_GREETING = "SLK1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RAFT_GREETING = "SLK1".getBytes(StandardCharsets.US_ASCII);
 
     private static final Set<Status.Code> GRPC_REFUSALS = Set.of(
             Status.Code.UNAUTHENTICATED,
@@ -58,8 +58,8 @@ final class Stranger {
     Map<String, String> answersAt(int port) throws IOException, InterruptedException {
         Map<String, String> answers = new TreeMap<>();
         for (boolean tls : new boolean[] {false, true}) {
-            if (greetsALink(port, tls)) {
-                answers.put(RAFT_LINK, "a greeting");
+            if (greetsRaft(port, tls)) {
+                answers.put(RAFT_CONNECTION, "a greeting");
             }
             // The HTTP port takes gRPC's calls for requests, which it has got already.
             if (!callOverHttp(port, tls, answers)) {
@@ -69,14 +69,14 @@ final class Stranger {
         return answers;
     }
 
-    private boolean greetsALink(int port, boolean tls) {
+    private boolean greetsRaft(int port, boolean tls) {
         SocketFactory sockets = tls ? trustingAll.getSocketFactory() : SocketFactory.getDefault();
         try (Socket socket = sockets.createSocket(HOST, port)) {
             socket.setSoTimeout((int) CALL_MAX.toMillis());
             // The kind of traffic follows, and then enough to make a server of another protocol answer.
-            socket.getOutputStream().write(LINK_GREETING);
+            socket.getOutputStream().write(RAFT_GREETING);
             socket.getOutputStream().write(("\0\r\n\r\n" + " ".repeat(30)).getBytes(StandardCharsets.US_ASCII));
-            return Arrays.equals(socket.getInputStream().readNBytes(LINK_GREETING.length), LINK_GREETING);
+            return Arrays.equals(socket.getInputStream().readNBytes(RAFT_GREETING.length), RAFT_GREETING);
         } catch (IOException refused) {
             return false;
         }

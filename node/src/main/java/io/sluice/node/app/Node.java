@@ -206,7 +206,7 @@ final class Node {
 
     private void watchFitness(FitnessWatch fitness, PeerLinks forProbes, ReplicationServices.Running running) {
         Probes probes =
-                new Probes(members, forProbes, running.tablets().transport().links());
+                new Probes(members, forProbes, running.tablets().transport().connections());
         shutdown.add("probes", probes::close);
         running.tablets().setAvoidedNodes(running.serving()::preferNotToLead);
         fitness.start(running.serving().reachability(), probes, running.tablets(), registry);

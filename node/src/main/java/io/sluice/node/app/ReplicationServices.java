@@ -344,7 +344,7 @@ final class ReplicationServices {
 
     private void followMembers(Started on, ClockRounds clocks) {
         MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, on.reachability);
-        on.reachability.start(on.links, on.host.transport().links(), clocks, discovery::heard);
+        on.reachability.start(on.links, on.host.transport().connections(), clocks, discovery::heard);
         on.tasks.every(DISCOVERY_MILLIS, "member-discovery", discovery::round);
         on.tasks.every(
                 KEEPER_MILLIS,

@@ -24,8 +24,8 @@ import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.raft.ReplicaCopies;
 import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.raft.api.Tablets;
-import io.sluice.node.raft.link.LinkServer;
-import io.sluice.node.raft.link.SharedPort;
+import io.sluice.node.raft.transport.SharedPort;
+import io.sluice.node.raft.transport.TransportServer;
 import io.sluice.node.state.Keys;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.file.StoreFailure;
@@ -117,7 +117,7 @@ public final class PeerServer implements AutoCloseable {
     }
 
     /** Starts to take the Raft connections of other nodes. */
-    public void serve(LinkServer raft) {
+    public void serve(TransportServer raft) {
         raft.serveStatus(
                 request -> service.status(StatusRequest.parseFrom(request)).toByteArray());
         port.serve(raft::adopt);

@@ -9,7 +9,7 @@ import io.sluice.node.raft.api.CheckpointSource;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.TabletStore;
-import io.sluice.node.raft.ratis.LinkTransport;
+import io.sluice.node.raft.ratis.RaftTransport;
 import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
@@ -307,7 +307,7 @@ final class Installer {
                 .setLeaderTerm(term)
                 .setNotification(NotificationProto.newBuilder().setFirstAvailableTermIndex(leadersFirst.toProto()))
                 .build();
-        var unused = LinkTransport.of(replica).requests().handle(request).whenComplete((reply, thrown) -> {
+        var unused = RaftTransport.of(replica).requests().handle(request).whenComplete((reply, thrown) -> {
             if (reply instanceof InstallSnapshotReplyProto answer) {
                 LOG.info(
                         "no leader asked for a fetched snapshot, installing it tablet={} result={}",

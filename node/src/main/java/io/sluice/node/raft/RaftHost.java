@@ -21,9 +21,9 @@ import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.ratis.GroupIds;
-import io.sluice.node.raft.ratis.LinkTransport;
 import io.sluice.node.raft.ratis.LogLoads;
 import io.sluice.node.raft.ratis.RaftSettings;
+import io.sluice.node.raft.ratis.RaftTransport;
 import io.sluice.node.raft.ratis.RatisMeters;
 import io.sluice.node.raft.ratis.RatisReplacements;
 import io.sluice.node.raft.read.ReadThreads;
@@ -93,7 +93,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReadThreads reads;
     private final FreeSpace space;
     private final LogLoads loads = new LogLoads();
-    private final LinkTransport transport;
+    private final RaftTransport transport;
     private final RaftServer server;
     private final ReplicaWatchdog watchdog;
     private final ReplicaLifecycle lifecycle;
@@ -120,7 +120,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         this.space = new FreeSpace(config.directory(), config.limits().freeBytesMin(), config.node());
         RaftProperties settings = RaftSettings.of(config);
         PeerId self = config.peers().get().self();
-        this.transport = new LinkTransport(
+        this.transport = new RaftTransport(
                 config,
                 (threads, candidacies) ->
                         new RaftRequests(self, threads, candidacies, this::stateMachineOf, creating::contains));
@@ -226,7 +226,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     /** Begins to transfer a leadership to one of these nodes. Does not block; a failure is logged. */
     public void transferToOneOf(TabletId tablet, Set<NodeId> nodes) {
-        Executor mayBlock = transport.links().threads().blocking();
+        Executor mayBlock = transport.connections().threads().blocking();
         hosted(tablet).ifPresent(led -> mayBlock.execute(() -> giveAway(led, nodes::contains)));
     }
 
@@ -350,7 +350,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return found == null ? notHeld(tablet) : LeadershipTransfer.to(to, found, server, submit);
     }
 
-    public LinkTransport transport() {
+    public RaftTransport transport() {
         return transport;
     }
 

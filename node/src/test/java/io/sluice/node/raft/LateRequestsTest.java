@@ -149,7 +149,12 @@ final class LateRequestsTest {
     }
 
     private MessageLite exchange(MessageLite request) {
-        return cluster.host(FOLLOWER).transport().requests().handle(request).orTimeout(1, TimeUnit.MINUTES).join();
+        return cluster.host(FOLLOWER)
+                .transport()
+                .requests()
+                .handle(request)
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
     }
 
     private LogEntryProto configuration(long term, long index) {

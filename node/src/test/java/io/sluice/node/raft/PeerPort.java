@@ -4,8 +4,8 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftPeers;
-import io.sluice.node.raft.link.LinkServer;
-import io.sluice.node.raft.link.SharedPort;
+import io.sluice.node.raft.transport.SharedPort;
+import io.sluice.node.raft.transport.TransportServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,7 @@ public final class PeerPort implements AutoCloseable {
         }
     }
 
-    public void serve(LinkServer raft) {
+    public void serve(TransportServer raft) {
         port.serve(raft::adopt);
     }
 

@@ -9,9 +9,9 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.RaftConfig;
-import io.sluice.node.raft.link.Method;
-import io.sluice.node.raft.link.Traffic;
-import io.sluice.node.raft.ratis.LinkTransport;
+import io.sluice.node.raft.ratis.RaftTransport;
+import io.sluice.node.raft.transport.Method;
+import io.sluice.node.raft.transport.Traffic;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the links between nodes promise to Raft. */
+/** What the connections between nodes promise to Raft. */
 final class ReplicationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final TabletId OTHER = new TabletId(2);
@@ -144,7 +144,7 @@ final class ReplicationTest {
                     RaftConfig.of(cluster.leader(), "test", cluster.peers, folder),
                     Duration.ofHours(1),
                     Duration.ofHours(2));
-            try (var transport = new LinkTransport(patient, (threads, votes) -> CompletableFuture::completedFuture)) {
+            try (var transport = new RaftTransport(patient, (threads, votes) -> CompletableFuture::completedFuture)) {
                 AtomicInteger ofStopped = new AtomicInteger();
                 AtomicInteger ofRunning = new AtomicInteger();
                 LogAppender stopped = toUnknownFollower(transport, leader, 0, ofStopped);
@@ -164,7 +164,7 @@ final class ReplicationTest {
 
     /** All its calls fail, because the follower has no address. */
     private static LogAppender toUnknownFollower(
-            LinkTransport transport, RaftServer.Division leader, long nextIndex, AtomicInteger requests) {
+            RaftTransport transport, RaftServer.Division leader, long nextIndex, AtomicInteger requests) {
         LeaderState state = stub(LeaderState.class, (method, arguments) -> switch (method) {
             case "newAppendEntriesRequestProto" -> {
                 requests.incrementAndGet();
@@ -206,7 +206,10 @@ final class ReplicationTest {
 
     private static CompletableFuture<AppendEntriesReplyProto> send(
             TestCluster cluster, NodeId from, NodeId to, AppendEntriesRequestProto append) {
-        return cluster.host(from).transport().links().call(new PeerId(to, ""), Traffic.ENTRIES, Method.APPEND, append);
+        return cluster.host(from)
+                .transport()
+                .connections()
+                .call(new PeerId(to, ""), Traffic.ENTRIES, Method.APPEND, append);
     }
 
     /** Holds the replica's lock and that of its log, as a thread does that waits for a disk. */

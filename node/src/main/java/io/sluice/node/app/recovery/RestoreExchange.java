@@ -9,7 +9,7 @@ import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.model.NodeId;
-import io.sluice.node.raft.link.SharedPort;
+import io.sluice.node.raft.transport.SharedPort;
 import io.sluice.node.storage.file.SmallFile;
 import io.sluice.peer.v1.ReadRestoreFileRequest;
 import java.io.BufferedOutputStream;

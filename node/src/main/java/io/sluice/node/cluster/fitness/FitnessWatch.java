@@ -13,7 +13,7 @@ import io.sluice.node.raft.HostedTablet;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.api.ContextThreads;
 import io.sluice.node.raft.api.LeaderFitness;
-import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.transport.Traffic;
 import io.sluice.peer.v1.Fitness;
 import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
-import io.sluice.node.raft.link.PeerHandshakes;
+import io.sluice.node.raft.transport.PeerHandshakes;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.PeerServiceGrpc;
 import io.sluice.peer.v1.RestoreServiceGrpc;

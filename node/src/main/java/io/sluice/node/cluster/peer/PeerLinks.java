@@ -3,7 +3,7 @@ package io.sluice.node.cluster.peer;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.PeerTls;
-import io.sluice.node.raft.link.PeerHandshakes;
+import io.sluice.node.raft.transport.PeerHandshakes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

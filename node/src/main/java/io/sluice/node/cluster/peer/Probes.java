@@ -2,8 +2,8 @@ package io.sluice.node.cluster.peer;
 
 import com.google.protobuf.ByteString;
 import io.sluice.node.model.NodeId;
-import io.sluice.node.raft.link.Links;
-import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.transport.RaftConnections;
+import io.sluice.node.raft.transport.Traffic;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
@@ -31,7 +31,7 @@ public final class Probes implements AutoCloseable {
 
     private final Members members;
     private final PeerLinks own;
-    private final Links raft;
+    private final RaftConnections raft;
 
     /** How a probe has ended. */
     public enum Outcome {
@@ -42,7 +42,7 @@ public final class Probes implements AutoCloseable {
     }
 
     /** @param own connections that nothing else uses; they are closed with this */
-    public Probes(Members members, PeerLinks own, Links raft) {
+    public Probes(Members members, PeerLinks own, RaftConnections raft) {
         this.members = members;
         this.own = own;
         this.raft = raft;

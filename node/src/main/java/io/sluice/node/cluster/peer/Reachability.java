@@ -2,7 +2,7 @@ package io.sluice.node.cluster.peer;
 
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.link.Links;
+import io.sluice.node.raft.transport.RaftConnections;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
@@ -50,7 +50,8 @@ public final class Reachability implements AutoCloseable {
      *
      * @param listener called for each answer, on a thread that must not block; false if another node has answered
      */
-    public void start(PeerLinks links, Links raft, ClockRounds clocks, BiPredicate<NodeId, StatusResponse> listener) {
+    public void start(
+            PeerLinks links, RaftConnections raft, ClockRounds clocks, BiPredicate<NodeId, StatusResponse> listener) {
         StatusRequests requests = new StatusRequests(members, raft);
         Runnable round = () -> {
             if (!closed) {

@@ -4,9 +4,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
-import io.sluice.node.raft.link.Links;
-import io.sluice.node.raft.link.Method;
-import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.transport.Method;
+import io.sluice.node.raft.transport.RaftConnections;
+import io.sluice.node.raft.transport.Traffic;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.Map;
@@ -23,12 +23,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  */
 final class StatusRequests {
     private final Members members;
-    private final Links raft;
+    private final RaftConnections raft;
 
     /** The nodes that have answered their last request. */
     private final Map<NodeId, PeerId> answering = new ConcurrentHashMap<>();
 
-    StatusRequests(Members members, Links raft) {
+    StatusRequests(Members members, RaftConnections raft) {
         this.members = members;
         this.raft = raft;
     }
@@ -44,7 +44,8 @@ final class StatusRequests {
         return overRaft(raft, peer, Traffic.CONTROL, request);
     }
 
-    static CompletableFuture<StatusResponse> overRaft(Links raft, PeerId peer, Traffic traffic, StatusRequest request) {
+    static CompletableFuture<StatusResponse> overRaft(
+            RaftConnections raft, PeerId peer, Traffic traffic, StatusRequest request) {
         BytesValue bytes = BytesValue.of(UnsafeByteOperations.unsafeWrap(request.toByteArray()));
         return raft.call(peer, traffic, Method.STATUS, bytes).thenApply(StatusRequests::parse);
     }

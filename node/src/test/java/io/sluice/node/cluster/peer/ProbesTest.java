@@ -11,8 +11,8 @@ import io.grpc.stub.StreamObserver;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.RaftConfig;
-import io.sluice.node.raft.link.LinkThreads;
-import io.sluice.node.raft.link.Links;
+import io.sluice.node.raft.transport.RaftConnections;
+import io.sluice.node.raft.transport.TransportThreads;
 import io.sluice.peer.v1.PeerServiceGrpc;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
@@ -45,8 +45,8 @@ final class ProbesTest {
                         new NodeAddress(SELF, "127.0.0.1", 1, 1, 1),
                         new NodeAddress(OTHER, "127.0.0.1", 1, 1, other.getPort())));
         RaftConfig config = RaftConfig.of(SELF, "test", new TreeMap<>(Map.of(SELF, "127.0.0.1:1")), folder);
-        try (LinkThreads threads = new LinkThreads();
-                Links raft = new Links(config, threads);
+        try (TransportThreads threads = new TransportThreads();
+                RaftConnections raft = new RaftConnections(config, threads);
                 Probes probes = new Probes(members, new PeerLinks(members, Optional.empty()), raft)) {
             // The first connection of a JVM can take longer than a probe may.
             await().atMost(Duration.ofMinutes(1))

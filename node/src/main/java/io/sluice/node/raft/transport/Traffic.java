@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 /** What a connection carries. Each kind has its own connections and event loops. */
 public enum Traffic {

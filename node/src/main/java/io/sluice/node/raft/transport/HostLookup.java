@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.grpc.NameResolver;
 import io.grpc.NameResolverRegistry;

@@ -1,14 +1,14 @@
 package io.sluice.node.raft.ratis;
 
 import io.sluice.node.model.PeerId;
-import io.sluice.node.raft.link.Links;
-import io.sluice.node.raft.link.Method;
-import io.sluice.node.raft.link.SendWindow;
-import io.sluice.node.raft.link.SendWindow.Turn;
-import io.sluice.node.raft.link.Traffic;
 import io.sluice.node.raft.ratis.EntryReader.Range;
 import io.sluice.node.raft.ratis.FollowerProgress.Heartbeat;
 import io.sluice.node.raft.ratis.FollowerProgress.Position;
+import io.sluice.node.raft.transport.Method;
+import io.sluice.node.raft.transport.RaftConnections;
+import io.sluice.node.raft.transport.SendWindow;
+import io.sluice.node.raft.transport.SendWindow.Turn;
+import io.sluice.node.raft.transport.Traffic;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * neither the replica's lock nor the log's. What needs one moves to a thread of the pool. Only during a leadership
  * transfer does Ratis look at the log when it gets an acknowledgement.
  */
-final class LinkAppender extends LogAppenderBase {
+final class FollowerAppender extends LogAppenderBase {
     /** Lets a follower with a slow disk or a long round trip keep up. A follower lets as many wait. */
     private static final int APPENDS_IN_FLIGHT_MAX = 8;
 
@@ -60,10 +60,10 @@ final class LinkAppender extends LogAppenderBase {
      */
     private static final long BATCH_MILLIS = 10;
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(LinkAppender.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(FollowerAppender.class);
 
     private final PeerId peer;
-    private final Links links;
+    private final RaftConnections connections;
     private final SendWindow.Sender sender;
     private final EntryReader reader;
     private final LeavingVoterLast order;
@@ -84,17 +84,17 @@ final class LinkAppender extends LogAppenderBase {
         boolean run() throws IOException;
     }
 
-    LinkAppender(
+    FollowerAppender(
             RaftServer.Division replica,
             LeaderState leader,
             FollowerInfo follower,
-            Links links,
+            RaftConnections connections,
             EntryReader reader,
             LeavingVoterLast order) {
         super(replica, leader, follower);
         this.peer = PeerId.parse(follower.getId().toString());
-        this.links = links;
-        this.sender = links.newSender(peer);
+        this.connections = connections;
+        this.sender = connections.newSender(peer);
         this.reader = reader;
         this.order = order;
         this.progress = new FollowerProgress(follower, APPENDS_IN_FLIGHT_MAX);
@@ -103,14 +103,14 @@ final class LinkAppender extends LogAppenderBase {
     @Override
     public void start() {
         started = true;
-        links.repeat(tick, 0);
+        connections.repeat(tick, 0);
         triggerHeartbeat();
         notifyLogAppender();
     }
 
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
-        links.remove(tick);
+        connections.remove(tick);
         return super.stopAsync();
     }
 
@@ -186,7 +186,7 @@ final class LinkAppender extends LogAppenderBase {
 
     /** Passes the claim to a thread of the pool, and so returns false. */
     private boolean retryAfter(long millis) {
-        links.threads().schedule(millis, () -> onPool(() -> sendAll(true)));
+        connections.threads().schedule(millis, () -> onPool(() -> sendAll(true)));
         return false;
     }
 
@@ -248,7 +248,7 @@ final class LinkAppender extends LogAppenderBase {
                 TermIndex last = TermIndex.valueOf(request.getEntries(count - 1));
                 lastAppend = Timestamp.currentTime();
                 hasBacklog = range.isFull() || count < range.count();
-                call = links.append(peer, announce(request), turn);
+                call = connections.append(peer, announce(request), turn);
                 onReply(call, reply -> appendEnded(from, last, reply));
             }
             return true;
@@ -279,8 +279,8 @@ final class LinkAppender extends LogAppenderBase {
     /** After a failure the follower is asked at each tick. Under long election timeouts heartbeats are rare. */
     private void tick() {
         if (!isActive()) {
-            links.remove(tick);
-        } else if (links.isHeartbeatDue() || progress.isPaused() || lostHeartbeat) {
+            connections.remove(tick);
+        } else if (connections.isHeartbeatDue() || progress.isPaused() || lostHeartbeat) {
             sendHeartbeat(true);
             whileLeading(() -> getLeaderState().checkHealth(getFollower()));
         }
@@ -292,7 +292,7 @@ final class LinkAppender extends LogAppenderBase {
         whileLeading(() -> {
             AppendEntriesRequestProto request = announce(newRequest(List.of(), heartbeat.previous()));
             onReply(
-                    links.call(peer, Traffic.CONTROL, Method.APPEND, request),
+                    connections.call(peer, Traffic.CONTROL, Method.APPEND, request),
                     reply -> heartbeatEnded(heartbeat, resumes, reply));
         });
     }
@@ -308,7 +308,7 @@ final class LinkAppender extends LogAppenderBase {
 
     private void scheduleCommitNotice() {
         if (isActive() && progress.hasUnannouncedCommit(commitIndex()) && noticeScheduled.compareAndSet(false, true)) {
-            links.threads().schedule(COMMIT_NOTICE_MILLIS - quietMillis(), this::sendCommitNotice);
+            connections.threads().schedule(COMMIT_NOTICE_MILLIS - quietMillis(), this::sendCommitNotice);
         }
     }
 
@@ -373,7 +373,8 @@ final class LinkAppender extends LogAppenderBase {
     private void requestSnapshot(Position from, InstallSnapshotRequestProto request) {
         if (isActive() && progress.beginSnapshotRequest(from)) {
             getFollower().updateLastRpcSendTime(false);
-            var unused = links.call(peer, Traffic.CONTROL, Method.SNAPSHOT, request)
+            var unused = connections
+                    .call(peer, Traffic.CONTROL, Method.SNAPSHOT, request)
                     .whenComplete((reply, thrown) -> whileLeading(() -> {
                         if (thrown == null) {
                             snapshotAnswered(from, reply);
@@ -408,7 +409,7 @@ final class LinkAppender extends LogAppenderBase {
     }
 
     private void onPool(Runnable task) {
-        links.threads().blocking().execute(task);
+        connections.threads().blocking().execute(task);
     }
 
     /** Ratis throws if the term ends meanwhile. */

@@ -2,12 +2,12 @@ package io.sluice.node.raft.ratis;
 
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.RaftConfig;
-import io.sluice.node.raft.link.LinkServer;
-import io.sluice.node.raft.link.LinkThreads;
-import io.sluice.node.raft.link.Links;
-import io.sluice.node.raft.link.Method;
-import io.sluice.node.raft.link.RequestHandler;
-import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.transport.Method;
+import io.sluice.node.raft.transport.RaftConnections;
+import io.sluice.node.raft.transport.RequestHandler;
+import io.sluice.node.raft.transport.Traffic;
+import io.sluice.node.raft.transport.TransportServer;
+import io.sluice.node.raft.transport.TransportThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -49,42 +49,42 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Plugs the node's links into Ratis, in the place of its gRPC transport. */
-public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftServerAsynchronousProtocol {
+/** Plugs the node's connections into Ratis, in the place of its gRPC transport. */
+public final class RaftTransport implements ServerFactory, RaftServerRpc, RaftServerAsynchronousProtocol {
     private static final long VOTE_MILLIS = 2_000;
 
     private final RaftConfig config;
-    private final LinkThreads threads;
-    private final Links links;
+    private final TransportThreads threads;
+    private final RaftConnections connections;
     private final RequestHandler requests;
-    private final LinkServer server;
+    private final TransportServer server;
     private final Candidacies candidacies = new Candidacies();
 
     /** Those of the latest term in which this node led each group. */
     private final Map<RaftGroupMemberId, FollowerInfo> followers = new ConcurrentHashMap<>();
 
-    public LinkTransport(RaftConfig config, BiFunction<Executor, Candidacies, RequestHandler> newHandler) {
+    public RaftTransport(RaftConfig config, BiFunction<Executor, Candidacies, RequestHandler> newHandler) {
         this.config = config;
-        this.threads = new LinkThreads();
-        this.links = new Links(config, threads);
+        this.threads = new TransportThreads();
+        this.connections = new RaftConnections(config, threads);
         this.requests = newHandler.apply(threads.blocking(), candidacies);
-        this.server = new LinkServer(config, threads, requests);
+        this.server = new TransportServer(config, threads, requests);
     }
 
-    public static LinkTransport of(RaftServer.Division replica) {
-        return (LinkTransport) replica.getRaftServer().getServerRpc();
+    public static RaftTransport of(RaftServer.Division replica) {
+        return (RaftTransport) replica.getRaftServer().getServerRpc();
     }
 
     /** Makes Ratis use this object, and returns the parameters for its server. */
     public Parameters register(RaftProperties settings) {
         RaftConfigKeys.Rpc.setType(settings, getRpcType());
         Parameters parameters = new Parameters();
-        parameters.put(LinkTransport.class.getName(), this, LinkTransport.class);
+        parameters.put(RaftTransport.class.getName(), this, RaftTransport.class);
         return parameters;
     }
 
-    public Links links() {
-        return links;
+    public RaftConnections connections() {
+        return connections;
     }
 
     /** The only way for a request into a replica of this node. */
@@ -96,7 +96,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
         return candidacies;
     }
 
-    public LinkServer server() {
+    public TransportServer server() {
         return server;
     }
 
@@ -116,7 +116,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
         followers.put(RaftGroupMemberId.valueOf(follower.getId(), group), follower);
         LeavingVoterLast order = new LeavingVoterLast(
                 peer -> peer.equals(replica.getId()) ? replica.getRaftLog().getFlushIndex() : matchIndex(peer, group));
-        return new LinkAppender(replica, leader, follower, links, new EntryReader(replica), order);
+        return new FollowerAppender(replica, leader, follower, connections, new EntryReader(replica), order);
     }
 
     private long matchIndex(RaftPeerId peer, RaftGroupId group) {
@@ -137,17 +137,17 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
-        throw new UnsupportedOperationException("only LinkAppender sends entries");
+        throw new UnsupportedOperationException("only FollowerAppender sends entries");
     }
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request) {
-        throw new UnsupportedOperationException("only LinkAppender sends entries");
+        throw new UnsupportedOperationException("only FollowerAppender sends entries");
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
-        throw new UnsupportedOperationException("only LinkAppender asks for snapshots");
+        throw new UnsupportedOperationException("only FollowerAppender asks for snapshots");
     }
 
     /** Refuses the read of a leader that has just stepped down. Its caller routes it again. */
@@ -163,7 +163,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
 
     private <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
             RaftRpcRequestProto header, Method<Q, R> method, Q request) {
-        return links.call(PeerId.parse(header.getReplyId().toStringUtf8()), Traffic.CONTROL, method, request);
+        return connections.call(PeerId.parse(header.getReplyId().toStringUtf8()), Traffic.CONTROL, method, request);
     }
 
     private static <R> R await(CompletableFuture<R> reply) throws IOException {
@@ -177,11 +177,11 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
         }
     }
 
-    /** The links follow the members' addresses, not those in the log. */
+    /** The connections follow the members' addresses, not those in the log. */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {}
 
-    /** The links replace their connections themselves. */
+    /** A connection that has ended is replaced at the next call. */
     @Override
     public void handleException(RaftPeerId peer, Exception cause, boolean reconnect) {}
 
@@ -198,7 +198,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
     /** Can be repeated. */
     @Override
     public void close() {
-        links.close();
+        connections.close();
         threads.close();
     }
 
@@ -211,7 +211,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
 
         @Override
         public RpcFactory newFactory(Parameters parameters) {
-            return parameters.getNonNull(LinkTransport.class.getName(), LinkTransport.class);
+            return parameters.getNonNull(RaftTransport.class.getName(), RaftTransport.class);
         }
     }
 }

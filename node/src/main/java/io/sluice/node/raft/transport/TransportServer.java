@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.netty.channel.Channel;
 import io.sluice.node.raft.api.RaftConfig;
@@ -8,12 +8,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Serves the links of other nodes, which a {@link SharedPort} has accepted. */
-public final class LinkServer {
+/** Serves Raft's connections from other nodes, which a {@link SharedPort} has accepted. */
+public final class TransportServer {
     private static final int STATUS_REQUESTS_WAITING_MAX = 256;
 
     private final RaftConfig config;
-    private final LinkThreads threads;
+    private final TransportThreads threads;
     private final RequestHandler replicas;
     private final SerialExecutors<Method<?, ?>> statusRequests;
     private volatile StatusSource status = request -> {
@@ -25,7 +25,7 @@ public final class LinkServer {
         byte[] status(byte[] request) throws IOException;
     }
 
-    public LinkServer(RaftConfig config, LinkThreads threads, RequestHandler replicas) {
+    public TransportServer(RaftConfig config, TransportThreads threads, RequestHandler replicas) {
         this.config = config;
         this.threads = threads;
         this.replicas = replicas;

@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class SendWindow {
         }
     }
 
-    /** The room for one append. Its holder passes it to {@link Links#append}, or ends it. */
+    /** The room for one append. Its holder passes it to {@link RaftConnections#append}, or ends it. */
     public final class Turn {
         private final Sender sender;
         private final long bytes;

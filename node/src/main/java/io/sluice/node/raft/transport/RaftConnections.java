@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.RaftConfig;
@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
  * A node's connections to the others, and the one timer of its heartbeats. A call opens its connection if there is
  * none. Thread-safe.
  */
-public final class Links implements AutoCloseable {
+public final class RaftConnections implements AutoCloseable {
     private static final long TICK_MILLIS_MAX = 500;
-    private static final Logger LOG = LoggerFactory.getLogger(Links.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftConnections.class);
 
     private final RaftConfig config;
-    private final LinkThreads threads;
+    private final TransportThreads threads;
     private final Optional<PeerHandshakes> tls;
     private final long ticksPerHeartbeat;
     private final long tickMillis;
-    private final Map<Key, Link> links = new ConcurrentHashMap<>();
+    private final Map<Key, RaftConnection> connections = new ConcurrentHashMap<>();
     private final Map<PeerId, SendWindow> windows = new ConcurrentHashMap<>();
     private final Map<Runnable, Long> ticksByTask = new ConcurrentHashMap<>();
     private final AtomicBoolean ticking = new AtomicBoolean();
@@ -39,7 +39,7 @@ public final class Links implements AutoCloseable {
 
     private record Key(PeerId peer, Traffic traffic) {}
 
-    public Links(RaftConfig config, LinkThreads threads) {
+    public RaftConnections(RaftConfig config, TransportThreads threads) {
         this.config = config;
         this.threads = threads;
         this.tls = config.tls().map(PeerHandshakes::new);
@@ -48,11 +48,13 @@ public final class Links implements AutoCloseable {
         this.tickMillis = heartbeatMillis / ticksPerHeartbeat;
     }
 
-    public LinkThreads threads() {
+    public TransportThreads threads() {
         return threads;
     }
 
-    /** Does not block. The result completes within {@link Link#CALL_MILLIS}, on a thread that must not block. */
+    /**
+     * Does not block. The result completes within {@link RaftConnection#CALL_MILLIS}, on a thread that must not block.
+     */
     public <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
             PeerId peer, Traffic traffic, Method<Q, R> method, Q request) {
         return call(new Key(peer, traffic), method, request, null);
@@ -74,13 +76,14 @@ public final class Links implements AutoCloseable {
 
     private <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
             Key key, Method<Q, R> method, Q request, SendWindow.@Nullable Turn turn) {
-        Link link = links.get(key);
-        if (link == null || link.isClosed()) {
-            link = links.compute(key, (same, known) -> known == null || known.isClosed() ? open(key) : known);
+        RaftConnection connection = connections.get(key);
+        if (connection == null || connection.isClosed()) {
+            connection =
+                    connections.compute(key, (same, known) -> known == null || known.isClosed() ? open(key) : known);
         }
-        return link == null
+        return connection == null
                 ? CompletableFuture.failedFuture(new IOException(key.peer + " is not a known member"))
-                : link.call(method, request, turn);
+                : connection.call(method, request, turn);
     }
 
     private SendWindow window(PeerId peer) {
@@ -102,7 +105,7 @@ public final class Links implements AutoCloseable {
         ticksByTask.remove(task);
     }
 
-    private @Nullable Link open(Key key) {
+    private @Nullable RaftConnection open(Key key) {
         startTicks();
         LongConsumer connected = key.traffic == Traffic.ENTRIES ? window(key.peer)::connected : nanos -> {};
         return config.peers()
@@ -110,7 +113,7 @@ public final class Links implements AutoCloseable {
                 .address(key.peer)
                 .filter(address -> !closed)
                 .map(address -> new Route(key.peer, address, key.traffic, threads.loop(key.traffic), tls))
-                .map(route -> new Link(route, tickMillis, threads.blocking(), connected))
+                .map(route -> new RaftConnection(route, tickMillis, threads.blocking(), connected))
                 .orElse(null);
     }
 
@@ -125,12 +128,12 @@ public final class Links implements AutoCloseable {
         ticks = count;
         threads.schedule(tickMillis, this::tick);
         RaftPeers peers = config.peers().get();
-        links.values().removeIf(Link::isClosed);
-        links.forEach((key, link) -> {
-            if (peers.address(key.peer).equals(Optional.of(link.route().address()))) {
-                link.tick();
+        connections.values().removeIf(RaftConnection::isClosed);
+        connections.forEach((key, connection) -> {
+            if (peers.address(key.peer).equals(Optional.of(connection.route().address()))) {
+                connection.tick();
             } else {
-                link.close("the member has moved or left");
+                connection.close("the member has moved or left");
             }
         });
         ticksByTask.forEach((task, period) -> {
@@ -151,6 +154,6 @@ public final class Links implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        links.values().forEach(link -> link.close("the node is stopping"));
+        connections.values().forEach(connection -> connection.close("the node is stopping"));
     }
 }

@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node calls another over real sockets. */
-final class LinksTest {
+final class RaftConnectionsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final PeerId CALLEE = new PeerId(new NodeId("n2"), "");
     private static final RaftGroupId GROUP = RaftGroupId.randomId();
@@ -60,12 +60,12 @@ final class LinksTest {
 
     @Test
     void callsArriveInOrderAndOneThatFailsOrHangsAffectsNoOther() throws IOException {
-        Links links = caller(serve("n2"));
+        RaftConnections connections = caller(serve("n2"));
 
-        CompletableFuture<?> unanswered = append(links, UNANSWERED, 1);
-        CompletableFuture<?> refused = append(links, REFUSED, 1);
+        CompletableFuture<?> unanswered = append(connections, UNANSWERED, 1);
+        CompletableFuture<?> refused = append(connections, REFUSED, 1);
         var replies = LongStream.range(0, 20)
-                .mapToObj(id -> append(links, id, 1 << 20))
+                .mapToObj(id -> append(connections, id, 1 << 20))
                 .toList();
 
         assertThat(refused).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("no room");
@@ -78,13 +78,13 @@ final class LinksTest {
     @Test
     void heartbeatsOvertakeEntriesAndASlowNetworkIsNoSilentOne() throws IOException {
         Relay relay = open(new Relay(serve("n2")));
-        Links links = caller(relay.port());
-        assertThat(append(links, 0, 1)).succeedsWithin(TIMEOUT);
+        RaftConnections connections = caller(relay.port());
+        assertThat(append(connections, 0, 1)).succeedsWithin(TIMEOUT);
         long steps = 200;
-        relay.connections().get(0).slowDown(3 * Link.SILENT_MILLIS / 2 / steps);
+        relay.connections().get(0).slowDown(3 * RaftConnection.SILENT_MILLIS / 2 / steps);
 
-        CompletableFuture<?> large = append(links, 1, (int) steps * (16 << 10));
-        assertThat(append(links, 2, 0)).succeedsWithin(TIMEOUT);
+        CompletableFuture<?> large = append(connections, 1, (int) steps * (16 << 10));
+        assertThat(append(connections, 2, 0)).succeedsWithin(TIMEOUT);
 
         assertThat(large).succeedsWithin(TIMEOUT);
         assertThat(received).containsExactly(0L, 2L, 1L);
@@ -92,14 +92,14 @@ final class LinksTest {
 
     @Test
     void entriesThatHaveArrivedFreeTheLineBeforeTheyAreAnswered() throws IOException {
-        Links links = caller(serve("n2"));
+        RaftConnections connections = caller(serve("n2"));
         int bytes = (int) SendWindow.WINDOW_BYTES_MAX;
         CompletableFuture<SendWindow.Turn> next = new CompletableFuture<>();
         SendWindow.Turn first =
-                links.newSender(CALLEE).takeTurn(bytes, none -> {}).orElseThrow();
-        assertThat(links.newSender(CALLEE).takeTurn(1, next::complete)).isEmpty();
+                connections.newSender(CALLEE).takeTurn(bytes, none -> {}).orElseThrow();
+        assertThat(connections.newSender(CALLEE).takeTurn(1, next::complete)).isEmpty();
 
-        CompletableFuture<?> unanswered = links.append(CALLEE, request(UNANSWERED, bytes), first);
+        CompletableFuture<?> unanswered = connections.append(CALLEE, request(UNANSWERED, bytes), first);
 
         assertThat(next).succeedsWithin(TIMEOUT);
         assertThat(received).containsExactly(UNANSWERED);
@@ -110,47 +110,51 @@ final class LinksTest {
     void theTimeOfAnAppendCountsFromItsArrival() throws IOException {
         Relay relay = open(new Relay(serve("n2")));
         var address = config("n1", "n2", relay.port()).peers().get().address(CALLEE);
-        LinkThreads threads = open(new LinkThreads());
+        TransportThreads threads = open(new TransportThreads());
         Route route = new Route(
                 CALLEE, address.orElseThrow(), Traffic.ENTRIES, threads.loop(Traffic.ENTRIES), Optional.empty());
-        Link link = new Link(route, Link.CALL_MILLIS / 10, threads.blocking(), nanos -> {});
-        assertThat(link.call(Method.APPEND, request(0, 1), null)).succeedsWithin(TIMEOUT);
+        RaftConnection connection =
+                new RaftConnection(route, RaftConnection.CALL_MILLIS / 10, threads.blocking(), nanos -> {});
+        assertThat(connection.call(Method.APPEND, request(0, 1), null)).succeedsWithin(TIMEOUT);
         relay.connections().get(0).slowDown(100);
         SendWindow.Turn turn = new SendWindow(System::nanoTime)
                 .newSender()
                 .takeTurn(8 << 20, none -> {})
                 .orElseThrow();
 
-        CompletableFuture<?> append = link.call(Method.APPEND, request(UNANSWERED, 8 << 20), turn);
-        IntStream.range(0, 30).forEach(unused -> tickWithoutSilence(link));
+        CompletableFuture<?> append = connection.call(Method.APPEND, request(UNANSWERED, 8 << 20), turn);
+        IntStream.range(0, 30).forEach(unused -> tickWithoutSilence(connection));
         assertThat(append).isNotDone();
 
         relay.connections().get(0).slowDown(0);
         await().atMost(TIMEOUT).until(() -> received.contains(UNANSWERED));
         await().atMost(TIMEOUT).until(() -> {
-            tickWithoutSilence(link);
+            tickWithoutSilence(connection);
             return append.isDone();
         });
         assertThat(append).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("no reply in time");
     }
 
-    private static void tickWithoutSilence(Link link) {
-        link.tick();
-        CompletableFuture.runAsync(link::heard, link.route().loop()).join();
+    private static void tickWithoutSilence(RaftConnection connection) {
+        connection.tick();
+        CompletableFuture.runAsync(connection::heard, connection.route().loop()).join();
     }
 
     @Test
     void aSilentConnectionIsReplacedButNotOneWithASlowReplica() throws IOException {
         Relay relay = open(new Relay(serve("n2")));
-        Links links = caller(relay.port());
-        CompletableFuture<?> slow = append(links, UNANSWERED, 1);
+        RaftConnections connections = caller(relay.port());
+        CompletableFuture<?> slow = append(connections, UNANSWERED, 1);
         await().until(() -> !received.isEmpty());
-        assertThat(append(links, 0, 0)).succeedsWithin(TIMEOUT);
+        assertThat(append(connections, 0, 0)).succeedsWithin(TIMEOUT);
         relay.connections().get(1).loseResponses();
 
-        assertThat(append(links, 1, 0)).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("no answer");
+        assertThat(append(connections, 1, 0))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("no answer");
 
-        assertThat(append(links, 2, 0)).succeedsWithin(TIMEOUT);
+        assertThat(append(connections, 2, 0)).succeedsWithin(TIMEOUT);
         assertThat(relay.connections()).hasSize(3);
         assertThat(slow).isNotDone();
     }
@@ -158,12 +162,15 @@ final class LinksTest {
     @Test
     void anotherNodeAtTheAddressGetsNoRequest() throws IOException {
         Relay relay = open(new Relay(serve("n3")));
-        Links links = caller(relay.port());
+        RaftConnections connections = caller(relay.port());
 
-        assertThat(append(links, 0, 1)).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("n3 listens");
+        assertThat(append(connections, 0, 1))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("n3 listens");
         relay.redirect(serve("n2"));
 
-        assertThat(append(links, 1, 1)).succeedsWithin(TIMEOUT);
+        assertThat(append(connections, 1, 1)).succeedsWithin(TIMEOUT);
         assertThat(received).containsExactly(1L);
     }
 
@@ -174,21 +181,22 @@ final class LinksTest {
                 .start();
         open(old::shutdownNow);
         Relay relay = open(new Relay(old.getPort()));
-        Links links = caller(relay.port());
+        RaftConnections connections = caller(relay.port());
 
-        assertThat(append(links, 0, 1))
+        assertThat(append(connections, 0, 1))
                 .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("0.4.0 or later");
         relay.redirect(serve("n2"));
 
-        assertThat(append(links, 1, 1)).succeedsWithin(TIMEOUT);
+        assertThat(append(connections, 1, 1)).succeedsWithin(TIMEOUT);
         assertThat(received).containsExactly(1L);
     }
 
     /** With no bytes it is a heartbeat. */
-    private static CompletableFuture<AppendEntriesReplyProto> append(Links links, long id, int bytes) {
-        return links.call(CALLEE, bytes > 0 ? Traffic.ENTRIES : Traffic.CONTROL, Method.APPEND, request(id, bytes));
+    private static CompletableFuture<AppendEntriesReplyProto> append(RaftConnections connections, long id, int bytes) {
+        return connections.call(
+                CALLEE, bytes > 0 ? Traffic.ENTRIES : Traffic.CONTROL, Method.APPEND, request(id, bytes));
     }
 
     private static AppendEntriesRequestProto request(long id, int bytes) {
@@ -228,12 +236,12 @@ final class LinksTest {
     private int serve(String node) throws IOException {
         int port = Ports.free();
         RaftConfig config = config(node, node, port);
-        open(new PeerPort(config)).serve(new LinkServer(config, open(new LinkThreads()), this::answer));
+        open(new PeerPort(config)).serve(new TransportServer(config, open(new TransportThreads()), this::answer));
         return port;
     }
 
-    private Links caller(int port) {
-        return open(new Links(config("n1", "n2", port), open(new LinkThreads())));
+    private RaftConnections caller(int port) {
+        return open(new RaftConnections(config("n1", "n2", port), open(new TransportThreads())));
     }
 
     private RaftConfig config(String self, String listener, int port) {

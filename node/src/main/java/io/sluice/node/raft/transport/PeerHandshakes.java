@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.GrpcSslContexts;
@@ -27,7 +27,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Puts TLS on both ends of each connection between nodes, for links and for gRPC. Each end presents a certificate. A
+ * Puts TLS on both ends of each connection between nodes, for Raft and for gRPC. Each end presents a certificate. A
  * connection goes without TLS only if the {@link PlaintextWindow} admits it.
  */
 public final class PeerHandshakes {

@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;

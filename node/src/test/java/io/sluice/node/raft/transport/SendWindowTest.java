@@ -1,8 +1,8 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.raft.link.SendWindow.Turn;
+import io.sluice.node.raft.transport.SendWindow.Turn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import com.google.common.base.Throwables;
 import io.netty.channel.Channel;
@@ -14,10 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /** The serving end of a connection. */
 final class IncomingConnection extends Frames {
-    /** Many times {@link Link#IDLE_PING_MILLIS}. */
+    /** Many times {@link RaftConnection#IDLE_PING_MILLIS}. */
     private static final int SILENT_SECONDS = 60;
 
-    private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(Link.SILENT_MILLIS / 8);
+    private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(RaftConnection.SILENT_MILLIS / 8);
     private static final Logger LOG = LoggerFactory.getLogger(IncomingConnection.class);
 
     private final RequestHandler handler;

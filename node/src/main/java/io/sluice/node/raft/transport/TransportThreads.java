@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -17,8 +17,8 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads of a node's links. Tasks that come after {@link #close} are dropped. */
-public final class LinkThreads implements AutoCloseable {
+/** The threads of a node's Raft connections. Tasks that come after {@link #close} are dropped. */
+public final class TransportThreads implements AutoCloseable {
     private static final int PROCESSORS_FOR_EACH_LOOP = 4;
     private static final int ENTRY_LOOPS_MAX = 4;
     private static final long IDLE_SECONDS = 60;

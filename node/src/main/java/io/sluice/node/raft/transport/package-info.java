@@ -3,6 +3,6 @@
  * event loops serve all tablets.
  */
 @NullMarked
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The calls on one connection to another node, sent in their order. A link ends with its connection, and fails the
+ * The calls on one connection to another node, sent in their order. It never reconnects: when it ends, it fails the
  * calls that it has. A slow replica only delays its own calls: the connection is given up when the other node's event
  * loop answers no ping. Time is counted in ticks, so that a pause of this process is not taken for the other's silence.
  */
-final class Link implements FrameConnection.Listener {
+final class RaftConnection implements FrameConnection.Listener {
     /** Ends a call that its replica never answers. Far above a sync on a bad disk, or its entries would be repeated. */
     static final long CALL_MILLIS = 10_000;
 
@@ -39,7 +39,7 @@ final class Link implements FrameConnection.Listener {
     /** Keeps firewalls from forgetting an idle connection. */
     static final long IDLE_PING_MILLIS = 5_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftConnection.class);
 
     private final Route route;
     private final long tickMillis;
@@ -60,7 +60,7 @@ final class Link implements FrameConnection.Listener {
     /** The appends that are sent, and not known to have arrived. */
     private final Deque<Call<?>> travelling = new ArrayDeque<>();
 
-    private final FrameConnection connection;
+    private final FrameConnection frames;
     private long calls;
     private long ageMillis;
     private long silentMillis;
@@ -99,12 +99,12 @@ final class Link implements FrameConnection.Listener {
     }
 
     /** @param connected gets the nanoseconds until the other node was first heard */
-    Link(Route route, long tickMillis, Executor blocking, LongConsumer connected) {
+    RaftConnection(Route route, long tickMillis, Executor blocking, LongConsumer connected) {
         this.connected = connected;
         this.route = route;
         this.tickMillis = tickMillis;
-        this.connection = new FrameConnection(route, this);
-        onLoop(() -> connection.open(blocking));
+        this.frames = new FrameConnection(route, this);
+        onLoop(() -> frames.open(blocking));
     }
 
     Route route() {
@@ -170,14 +170,14 @@ final class Link implements FrameConnection.Listener {
         owesAnswer |= idleTooLong || !unsent.isEmpty() || !unanswered.isEmpty();
         busy = owesAnswer;
         if (owesAnswer && !closed) {
-            connection.ping();
+            frames.ping();
         }
         expired.forEach(call -> call.fail("no reply in time"));
     }
 
     @Override
     public void writable() {
-        while (!closed && !unsent.isEmpty() && connection.isWritable()) {
+        while (!closed && !unsent.isEmpty() && frames.isWritable()) {
             Call<?> call = unsent.removeFirst();
             call.number = ++calls;
             unanswered.put(call.number, call);
@@ -192,13 +192,13 @@ final class Link implements FrameConnection.Listener {
     private void send(Call<?> call) {
         MessageLite request = call.request;
         call.request = Empty.getDefaultInstance(); // the entries need not stay on the heap until the reply
-        connection.send(call.number, call.method, request);
+        frames.send(call.number, call.method, request);
         SendWindow.Turn turn = call.turn;
         if (turn != null) {
             travelling.addLast(call);
             // Its reply waits for the replica and its disk, but the line is free as soon as it has arrived.
             if (turn.fillsWindow()) {
-                connection.ping();
+                frames.ping();
             }
         }
     }
@@ -254,7 +254,7 @@ final class Link implements FrameConnection.Listener {
         LOG.atLevel(hasAnswered && !closed ? Level.INFO : Level.DEBUG)
                 .log("a Raft connection has ended node={} traffic={} reason={}", route.peer(), route.traffic(), reason);
         closed = true;
-        connection.close();
+        frames.close();
         List<Call<?>> ended = new ArrayList<>(unanswered.values());
         ended.addAll(unsent);
         unanswered.clear();

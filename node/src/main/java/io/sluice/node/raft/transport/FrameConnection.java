@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -74,7 +74,7 @@ final class FrameConnection extends Frames {
         }
         ChannelFuture connecting = new Bootstrap()
                 .group(route.loop())
-                .channel(LinkThreads.socketType())
+                .channel(TransportThreads.socketType())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .handler(new ChannelInitializer<>() {
                     @Override

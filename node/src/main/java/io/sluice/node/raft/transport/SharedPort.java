@@ -1,4 +1,4 @@
-package io.sluice.node.raft.link;
+package io.sluice.node.raft.transport;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -20,27 +20,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a gRPC server's port take links too. Both begin with the same TLS, and the first bytes after it decide. */
+/** Lets a gRPC server's port take Raft's connections too. The first bytes after TLS tell them apart. */
 public final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final long FIRST_BYTES_SECONDS = 30;
     private static final long NEVER_DAYS = 36_500;
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
     private final Optional<PeerHandshakes> tls;
-    private volatile @Nullable BiConsumer<Channel, Traffic> links;
+    private volatile @Nullable BiConsumer<Channel, Traffic> raft;
 
     public SharedPort(Optional<PeerTls> tls) {
         this.tls = tls.map(PeerHandshakes::new);
     }
 
-    /** gRPC's own timeout for handshakes would end each link, because it never sees the end of theirs. */
+    /** gRPC's own timeout for handshakes would end Raft's connections, because it never sees the end of theirs. */
     public NettyServerBuilder addTo(NettyServerBuilder server) {
         return server.protocolNegotiator(this).handshakeTimeout(NEVER_DAYS, TimeUnit.DAYS);
     }
 
-    /** Until this call, links are closed at once. */
+    /** Until this call, Raft's connections are closed at once. */
     public void serve(BiConsumer<Channel, Traffic> server) {
-        links = server;
+        raft = server;
     }
 
     @Override
@@ -94,7 +94,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
             if (input.getInt(input.readerIndex()) == Frames.MAGIC) {
                 boolean isControl = input.skipBytes(Integer.BYTES).readByte() == Traffic.CONTROL.code;
                 input.skipBytes(input.readableBytes());
-                startLink(context.channel(), isControl ? Traffic.CONTROL : Traffic.ENTRIES);
+                handOver(context.channel(), isControl ? Traffic.CONTROL : Traffic.ENTRIES);
             } else {
                 context.pipeline().addAfter(context.name(), null, grpc.newHandler(connection));
                 context.fireUserEventTriggered(InternalProtocolNegotiationEvent.getDefault());
@@ -102,8 +102,8 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
             }
         }
 
-        private void startLink(Channel channel, Traffic traffic) {
-            BiConsumer<Channel, Traffic> server = links;
+        private void handOver(Channel channel, Traffic traffic) {
+            BiConsumer<Channel, Traffic> server = raft;
             if (server == null) {
                 var unused = channel.close();
                 return;
