@@ -368,8 +368,8 @@ tls:
   peerKeyFile: ""
 
   # CA certificates of the cluster: a PEM file. Nodes authenticate each other with certificates signed by this CA, on
-  # the peer port. Empty: they use TLS with a key that they derive from access.sealingFile, or no TLS in development
-  # mode.
+  # the peer port. Empty: they use TLS with a key that they derive from access.sealingFile, or no TLS in
+  # development mode.
   peerCaFile: ""
 
   # How often the node checks these files for changes, 100ms to 1d.
