@@ -29,7 +29,7 @@ import io.sluice.node.cluster.disk.SlowDiskWatch;
 import io.sluice.node.cluster.fitness.FitnessWatch;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Probes;
 import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.command.CatalogReply;
@@ -157,7 +157,7 @@ final class Node {
                 shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start(use == Use.SCRATCH);
-        watchFitness(fitness, new PeerLinks(members, peers.tls()), running);
+        watchFitness(fitness, new PeerChannels(members, peers.tls()), running);
         peers.followUpgrade(running);
         watchKeys(keys, running);
         addListedMembers(running);
@@ -204,7 +204,7 @@ final class Node {
         return new FitnessWatch(members, disk, config.raft().electionTimeoutMax(), System::nanoTime);
     }
 
-    private void watchFitness(FitnessWatch fitness, PeerLinks forProbes, ReplicationServices.Running running) {
+    private void watchFitness(FitnessWatch fitness, PeerChannels forProbes, ReplicationServices.Running running) {
         Probes probes =
                 new Probes(members, forProbes, running.tablets().transport().connections());
         shutdown.add("probes", probes::close);

@@ -7,7 +7,7 @@ import io.sluice.node.app.tls.TlsException;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.MembersFile;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.edge.keys.SecretFiles;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.model.Format;
@@ -111,9 +111,9 @@ record PeerSetup(Optional<PeerTls> tls, Optional<PlaintextUpgrade> upgrade) {
      * of the earlier release, and the cluster would fall apart when the last of those is upgraded.
      */
     private static void requireSameKey(Members members, ClusterKey key, PlaintextWindow window) throws StartException {
-        try (PeerLinks links = new PeerLinks(members, Optional.of(key.tls(window)))) {
+        try (PeerChannels channels = new PeerChannels(members, Optional.of(key.tls(window)))) {
             members.others().stream()
-                    .map(node -> links.to(node).status(ASK_MILLIS).handle((status, failure) -> node))
+                    .map(node -> channels.to(node).status(ASK_MILLIS).handle((status, failure) -> node))
                     .toList()
                     .forEach(CompletableFuture::join);
         }

@@ -26,7 +26,7 @@ import io.sluice.node.cluster.peer.ClockRounds;
 import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.PeerReplicas;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.placement.CopyPolicy;
@@ -234,17 +234,17 @@ final class ReplicationServices {
     private Running run() throws IOException, InterruptedException, StartException {
         Timer timer = timer();
 
-        PeerLinks links = new PeerLinks(members, tls);
-        shutdown.add("peer-links", links::close);
+        PeerChannels channels = new PeerChannels(members, tls);
+        shutdown.add("peer-channels", channels::close);
         ClusterClock clock = clock(members);
-        Formation formation = formation(members, links);
+        Formation formation = formation(members, channels);
         this.formation = Optional.of(formation);
         Reachability reachability = reachability(members);
         PeerServer peers = new PeerServer(
                 members, formation, config.bindAddress(), tls, version, this::uptimeMillis, clock, reachability, disk);
         peers.start();
         shutdown.add("peer-server", peers::close);
-        ClockRounds clocks = new ClockRounds(members, links, clock, timer);
+        ClockRounds clocks = new ClockRounds(members, channels, clock, timer);
         startRounds(clocks);
         String clusterId = formation.await();
         if (members.isRemoved()) {
@@ -253,8 +253,8 @@ final class ReplicationServices {
         SegmentTransfer segments = new SegmentTransfer(startStorage(), Machines.TABLES);
         DutySetup duties = new DutySetup(catalogLater::join, routerLater::join, meters, shutdown);
         Leadership leadership = leadership(duties, timer);
-        StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(links), meters);
-        RaftHost host = startRaft(clusterId, segments, repair, links, leadership, clock);
+        StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(channels), meters);
+        RaftHost host = startRaft(clusterId, segments, repair, channels, leadership, clock);
 
         peers.serve(host.transport().server());
         CatalogCache catalog = new CatalogCache(host);
@@ -273,7 +273,7 @@ final class ReplicationServices {
         peers.join(host, spares, host.copies(), segments, repair, digests, verifier);
         Duration electionTimeoutMax = config.raft().electionTimeoutMax();
         TabletRouter router =
-                new TabletRouter(members, host, spares, links, catalog, reachability, timer, electionTimeoutMax);
+                new TabletRouter(members, host, spares, channels, catalog, reachability, timer, electionTimeoutMax);
         routerLater.complete(router);
 
         shutdown.add("leadership", leadership::close);
@@ -283,10 +283,10 @@ final class ReplicationServices {
         tasks.every(DISCOVERY_MILLIS, "tablet-outages", router::checkLeaders);
         duties.startMeasuring(tasks, leadership, host, usage);
         var started =
-                new Started(formation, links, reachability, timer, host, catalog, router, spares, tasks, verifier);
+                new Started(formation, channels, reachability, timer, host, catalog, router, spares, tasks, verifier);
         followMembers(started, clocks);
         BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), host, segments, repair);
-        return startDuties(started, new StatusPoll(members, links, peers, reachability), snapshots, digests, clock);
+        return startDuties(started, new StatusPoll(members, channels, peers, reachability), snapshots, digests, clock);
     }
 
     private StoreEngine startStorage() {
@@ -302,7 +302,7 @@ final class ReplicationServices {
             String clusterId,
             SegmentTransfer segments,
             StoreRepair repair,
-            PeerLinks links,
+            PeerChannels channels,
             Leadership leadership,
             ClusterClock clock)
             throws IOException {
@@ -313,7 +313,7 @@ final class ReplicationServices {
                         tablet -> Machines.create(new PayloadFilters(cipher)),
                         RocksTabletStore.opener(segments.engine(), new StoreMeters(meters, segments.engine()), repair),
                         leadership,
-                        new PeerCheckpoints(links, segments, repair, copies::bytesPerSecond, meters),
+                        new PeerCheckpoints(channels, segments, repair, copies::bytesPerSecond, meters),
                         clock::millis,
                         meters,
                         cause -> fatal.broken("replication failed", cause)));
@@ -324,7 +324,7 @@ final class ReplicationServices {
 
     private record Started(
             Formation formation,
-            PeerLinks links,
+            PeerChannels channels,
             Reachability reachability,
             Timer timer,
             RaftHost host,
@@ -343,8 +343,8 @@ final class ReplicationServices {
     }
 
     private void followMembers(Started on, ClockRounds clocks) {
-        MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, on.reachability);
-        on.reachability.start(on.links, on.host.transport().connections(), clocks, discovery::heard);
+        MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.channels, on.reachability);
+        on.reachability.start(on.channels, on.host.transport().connections(), clocks, discovery::heard);
         on.tasks.every(DISCOVERY_MILLIS, "member-discovery", discovery::round);
         on.tasks.every(
                 KEEPER_MILLIS,
@@ -356,7 +356,7 @@ final class ReplicationServices {
 
     private Running startDuties(
             Started on, StatusPoll status, BackupSnapshots snapshots, ReplicaDigests digests, ClusterClock clock) {
-        LeaderTransfers transfers = new LeaderTransfers(members, on.host, on.links);
+        LeaderTransfers transfers = new LeaderTransfers(members, on.host, on.channels);
         DiskWatch disks = new DiskWatch(on.reachability, on.host, meters);
         MemberAdministration changes = new MemberAdministration(members, on.formation, on.router, status);
 
@@ -376,7 +376,7 @@ final class ReplicationServices {
 
         on.tasks.every(DISK_STATUS_MILLIS, "disk-status", () -> disk.measure(on.host));
         on.tasks.every(SNAPSHOTS_MILLIS, "backup-snapshots", snapshots::expire);
-        ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
+        ReplicaComparison comparison = new ReplicaComparison(members, on.channels, digests, on.timer);
         PlacementAdministration placement = startPlacement(on, status, changes);
         return new Running(
                 members,
@@ -407,7 +407,7 @@ final class ReplicationServices {
     private PlacementAdministration startPlacement(Started on, StatusPoll status, MemberAdministration changes) {
         NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
         var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
-        ShrinkGuard shrinks = new ShrinkGuard(members, on.links, on.reachability, on.host, on.verifier);
+        ShrinkGuard shrinks = new ShrinkGuard(members, on.channels, on.reachability, on.host, on.verifier);
         new PlacementTasks(members, on.host, on.catalog, placement, shrinks)
                 .start(on.tasks::every, on.tasks::once, on.spares, on.formation.foundingFormat(), meters);
         Supplier<List<PeerId>> deadWithoutReplicas =
@@ -463,9 +463,9 @@ final class ReplicationServices {
                                 .anyMatch(tablet -> on.router.format(tablet) < on.formation.foundingFormat()));
     }
 
-    private Formation formation(Members members, PeerLinks links) throws StartException {
+    private Formation formation(Members members, PeerChannels channels) throws StartException {
         try {
-            return new Formation(members, links, dataDir, formerMembers);
+            return new Formation(members, channels, dataDir, formerMembers);
         } catch (IllegalStateException | UncheckedIOException unusable) {
             throw new StartException(ExitCode.DATA_DIR, String.valueOf(unusable.getMessage()), unusable);
         }

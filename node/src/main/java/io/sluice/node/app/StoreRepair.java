@@ -82,7 +82,7 @@ final class StoreRepair implements Repairs {
                 "damaged-replicas",
                 new DamagedReplicas(
                         host,
-                        peers.links(),
+                        peers.channels(),
                         reachability,
                         done -> rebuildCounter(done ? "repaired" : "failed").increment())::round);
         Gauge.builder(

@@ -5,8 +5,8 @@ import io.sluice.node.cluster.Identity.Phase;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.MembersFile;
-import io.sluice.node.cluster.peer.PeerLink;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannel;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
@@ -48,7 +48,7 @@ public final class Formation {
     private static final int LISTENING_PAUSES = 10;
 
     private final Members members;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final Path directory;
     private final FormerMembers formerMembers;
     private volatile Optional<Identity> identity;
@@ -58,10 +58,10 @@ public final class Formation {
     /**
      * @param directory the node's data directory, which records the cluster it belongs to
      */
-    public Formation(Members members, PeerLinks links, Path directory, FormerMembers formerMembers) {
+    public Formation(Members members, PeerChannels channels, Path directory, FormerMembers formerMembers) {
         this.formerMembers = formerMembers;
         this.members = members;
-        this.links = links;
+        this.channels = channels;
         this.directory = directory;
         Optional<Identity> stored = Identity.read(directory);
         this.identity = stored.filter(known -> known.phase() != Phase.WAITING);
@@ -174,8 +174,8 @@ public final class Formation {
     private String listen(int pauses) {
         Optional<NodeAddress> member = caller;
         if (member.isPresent()) {
-            try (PeerLink link = links.open(member.get())) {
-                return status(link)
+            try (PeerChannel channel = channels.open(member.get())) {
+                return status(channel)
                         .map(status -> isAdmitted(status) ? "" : runsElsewhere(status))
                         .orElse("a cluster counts this node as its member, but "
                                 + member.get().node() + " does not answer");
@@ -199,7 +199,7 @@ public final class Formation {
         String running = "";
         List<String> silent = new ArrayList<>();
         for (NodeId node : members.others()) {
-            Optional<StatusResponse> status = status(links.to(node));
+            Optional<StatusResponse> status = status(channels.to(node));
             if (status.isEmpty()) {
                 silent.add(node.value());
             } else if (status.get().getReplicasCount() > 0 || (status.get().getFormed() && founder)) {
@@ -296,7 +296,7 @@ public final class Formation {
         members.all().forEach(node -> request.addNodes(node.value()));
         for (NodeId node : members.others()) {
             try {
-                var unused = links.to(node).blockingStub(ASK_MILLIS).form(request.build());
+                var unused = channels.to(node).blockingStub(ASK_MILLIS).form(request.build());
             } catch (StatusRuntimeException e) {
                 return "cannot tell " + node + " to join the new cluster: " + e.getStatus();
             }
@@ -307,9 +307,9 @@ public final class Formation {
         return "";
     }
 
-    private static Optional<StatusResponse> status(PeerLink link) {
+    private static Optional<StatusResponse> status(PeerChannel channel) {
         try {
-            return Optional.of(link.blockingStub(ASK_MILLIS).status(StatusRequest.getDefaultInstance()));
+            return Optional.of(channel.blockingStub(ASK_MILLIS).status(StatusRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             return Optional.empty();
         }

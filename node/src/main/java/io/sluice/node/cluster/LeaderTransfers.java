@@ -2,7 +2,7 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Failures;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.UnaryReplies;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
@@ -17,12 +17,12 @@ public final class LeaderTransfers {
 
     private final Members members;
     private final Tablets tablets;
-    private final PeerLinks links;
+    private final PeerChannels channels;
 
-    public LeaderTransfers(Members members, Tablets tablets, PeerLinks links) {
+    public LeaderTransfers(Members members, Tablets tablets, PeerChannels channels) {
         this.members = members;
         this.tablets = tablets;
-        this.links = links;
+        this.channels = channels;
     }
 
     /** Asks the current leader {@code from} to transfer leadership to {@code to}. */
@@ -31,7 +31,7 @@ public final class LeaderTransfers {
             return tablets.transfer(tablet, to);
         }
         CompletableFuture<TransferLeadResponse> answer = new CompletableFuture<>();
-        links.to(from)
+        channels.to(from)
                 .stub(TRANSFER_MILLIS)
                 .transferLead(
                         TransferLeadRequest.newBuilder()

@@ -1,8 +1,8 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLink;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannel;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
@@ -30,14 +30,14 @@ public final class MemberDiscovery {
 
     private final Members members;
     private final Formation formation;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final Reachability reachability;
     private final AtomicReference<Membership> newest;
 
-    public MemberDiscovery(Members members, Formation formation, PeerLinks links, Reachability reachability) {
+    public MemberDiscovery(Members members, Formation formation, PeerChannels channels, Reachability reachability) {
         this.members = members;
         this.formation = formation;
-        this.links = links;
+        this.channels = channels;
         this.reachability = reachability;
         this.newest = new AtomicReference<>(members.membership());
     }
@@ -82,12 +82,12 @@ public final class MemberDiscovery {
                         .ifPresent(this::moved);
             }
         }
-        links.closeOutdated();
+        channels.closeOutdated();
     }
 
     private boolean answersAt(NodeAddress address) {
-        try (PeerLink link = links.open(address)) {
-            return link.status(PROBE_MILLIS)
+        try (PeerChannel channel = channels.open(address)) {
+            return channel.status(PROBE_MILLIS)
                     .handle((status, failure) -> failure == null && heard(address.node(), status))
                     .join();
         }

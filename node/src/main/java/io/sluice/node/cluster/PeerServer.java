@@ -51,7 +51,7 @@ public final class PeerServer implements AutoCloseable {
 
     /**
      * Connections of peers that send keepalive pings more often than this are closed; well below the interval of
-     * {@code PeerLink}.
+     * {@code PeerChannel}.
      */
     private static final int PING_SECONDS_MIN = 1;
 

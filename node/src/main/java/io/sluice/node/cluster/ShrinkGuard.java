@@ -2,7 +2,7 @@ package io.sluice.node.cluster;
 
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.replica.ReplicaVerifier;
 import io.sluice.node.model.NodeId;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * a week, and the leaving replica may be the last one from which it can be repaired.
  */
 public record ShrinkGuard(
-        Members members, PeerLinks links, Reachability reachability, Tablets tablets, ReplicaVerifier local) {
+        Members members, PeerChannels channels, Reachability reachability, Tablets tablets, ReplicaVerifier local) {
     private static final long CALL_MILLIS = 2_000;
 
     /** A node that is silent for less may be pausing or restarting. */
@@ -75,7 +75,7 @@ public record ShrinkGuard(
             return local.verify(tablet, change);
         }
         try {
-            VerifyReplicaResponse response = links.to(node)
+            VerifyReplicaResponse response = channels.to(node)
                     .blockingStub(CALL_MILLIS)
                     .verifyReplica(VerifyReplicaRequest.newBuilder()
                             .setTablet(tablet.value())

@@ -1,8 +1,8 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLink;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannel;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.NodeAddress;
@@ -20,14 +20,14 @@ public final class StatusPoll {
     private static final long ASK_MILLIS = 1_500;
 
     private final Members members;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final PeerServer own;
     private final Reachability reachability;
 
-    public StatusPoll(Members members, PeerLinks links, PeerServer own, Reachability reachability) {
+    public StatusPoll(Members members, PeerChannels channels, PeerServer own, Reachability reachability) {
         this.reachability = reachability;
         this.members = members;
-        this.links = links;
+        this.channels = channels;
         this.own = own;
     }
 
@@ -35,7 +35,7 @@ public final class StatusPoll {
     public CompletableFuture<SortedMap<NodeId, StatusResponse>> take() {
         Map<NodeId, CompletableFuture<StatusResponse>> asked = new TreeMap<>();
         for (NodeId node : members.others()) {
-            asked.put(node, links.to(node).status(ASK_MILLIS));
+            asked.put(node, channels.to(node).status(ASK_MILLIS));
         }
         List<CompletableFuture<?>> all = new ArrayList<>();
         asked.values().forEach(answer -> all.add(answer.handle((status, failure) -> null)));
@@ -54,8 +54,8 @@ public final class StatusPoll {
 
     /** The status of a node that need not be a member; empty if it does not answer. Blocks. */
     Optional<StatusResponse> askAt(NodeAddress address) {
-        try (PeerLink link = links.open(address)) {
-            return link.status(ASK_MILLIS)
+        try (PeerChannel channel = channels.open(address)) {
+            return channel.status(ASK_MILLIS)
                     .handle((status, failure) -> Optional.ofNullable(status))
                     .join();
         }

@@ -9,7 +9,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.fixture.Ports;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.Membership;
@@ -51,8 +51,8 @@ final class FormationTest {
                 .addReplicas(ReplicaReport.getDefaultInstance())
                 .build());
         Members members = members(self, other, running.getPort());
-        try (PeerLinks links = new PeerLinks(members, Optional.empty())) {
-            Formation formation = formation(members, links, directory);
+        try (PeerChannels channels = new PeerChannels(members, Optional.empty())) {
+            Formation formation = formation(members, channels, directory);
             Thread starting = new Thread(() -> {
                 try {
                     formation.await();
@@ -86,8 +86,8 @@ final class FormationTest {
         NodeId self = new NodeId("n1");
         Members alone = new Members(self, List.of(new NodeAddress(self, "127.0.0.1", 1, 1, 1)));
         ExecutorService starting = Executors.newSingleThreadExecutor();
-        try (PeerLinks links = new PeerLinks(alone, Optional.empty())) {
-            Formation formation = formation(alone, links, directory);
+        try (PeerChannels channels = new PeerChannels(alone, Optional.empty())) {
+            Formation formation = formation(alone, channels, directory);
             formation.calledBy(new NodeAddress(new NodeId("n2"), "127.0.0.1", 1, 1, running.getPort()));
 
             Future<String> formed = starting.submit(formation::await);
@@ -95,7 +95,7 @@ final class FormationTest {
             await().until(() -> formation.obstacle().orElse("").contains("the cluster c1 runs on n2"));
             formed.cancel(true);
 
-            Formation restarted = formation(alone, links, directory);
+            Formation restarted = formation(alone, channels, directory);
             Future<String> formedLater = starting.submit(restarted::await);
 
             await().until(() -> restarted.obstacle().orElse("").contains("has called this node before"));
@@ -117,8 +117,8 @@ final class FormationTest {
     @ValueSource(booleans = {true, false})
     void eachFoundingMemberCountsNoNodeThatWasListedLater(boolean founds) throws Exception {
         Members founding = founds ? listing("n1") : listing("n2", "n1");
-        try (PeerLinks links = new PeerLinks(founding, Optional.empty())) {
-            Formation formation = formation(founding, links, directory);
+        try (PeerChannels channels = new PeerChannels(founding, Optional.empty())) {
+            Formation formation = formation(founding, channels, directory);
             if (!founds) {
                 formation.formedBy("c1", founding.all());
             }
@@ -135,8 +135,8 @@ final class FormationTest {
         Files.writeString(directory.resolve("identity.properties"), "cluster=c1\nnode=n1\nphase=JOINED\n");
         Members upgraded = listing("n1", "n2", "n3");
         List<NodeId> founders = upgraded.all().subList(0, 2);
-        try (PeerLinks links = new PeerLinks(upgraded, Optional.empty())) {
-            formation(upgraded, links, directory).noteFounders(founders);
+        try (PeerChannels channels = new PeerChannels(upgraded, Optional.empty())) {
+            formation(upgraded, channels, directory).noteFounders(founders);
         }
 
         assertThat(upgraded.all()).isEqualTo(founders);
@@ -153,8 +153,8 @@ final class FormationTest {
     }
 
     private List<String> membersAfterStart(Members configured) {
-        try (PeerLinks links = new PeerLinks(configured, Optional.empty())) {
-            var unused = formation(configured, links, directory);
+        try (PeerChannels channels = new PeerChannels(configured, Optional.empty())) {
+            var unused = formation(configured, channels, directory);
             return configured.all().stream().map(NodeId::value).toList();
         }
     }
@@ -164,8 +164,8 @@ final class FormationTest {
         Files.createFile(directory.resolve("identity.properties"));
         Members members = members("n1", "n2", 1);
 
-        try (PeerLinks links = new PeerLinks(members, Optional.empty())) {
-            assertThatThrownBy(() -> formation(members, links, directory))
+        try (PeerChannels channels = new PeerChannels(members, Optional.empty())) {
+            assertThatThrownBy(() -> formation(members, channels, directory))
                     .hasMessageContaining("identity.properties is damaged")
                     .hasMessageContaining("phase=JOINED");
         }
@@ -199,10 +199,10 @@ final class FormationTest {
         Members before = new Members(grown.self(), configured);
         Members after = new Members(grown.self(), configured);
         ExecutorService starting = Executors.newSingleThreadExecutor();
-        try (PeerLinks links = new PeerLinks(after, Optional.empty())) {
-            formation(before, links, directory).adopt(Membership.of(1, grown.membership().members().stream()));
+        try (PeerChannels channels = new PeerChannels(after, Optional.empty())) {
+            formation(before, channels, directory).adopt(Membership.of(1, grown.membership().members().stream()));
 
-            Formation formation = formation(after, links, emptyDisk);
+            Formation formation = formation(after, channels, emptyDisk);
             Future<String> formed = starting.submit(formation::await);
 
             await().until(() -> formation.obstacle().orElse("").contains("no answer from [n2]"));
@@ -225,8 +225,8 @@ final class FormationTest {
         assertThat(former.notice().orElseThrow()).contains("cluster.members names no other node");
     }
 
-    private Formation formation(Members members, PeerLinks links, Path data) {
+    private Formation formation(Members members, PeerChannels channels, Path data) {
         return new Formation(
-                members, links, data, new FormerMembers(Optional.of(directory.resolve("node.yaml")), members));
+                members, channels, data, new FormerMembers(Optional.of(directory.resolve("node.yaml")), members));
     }
 }

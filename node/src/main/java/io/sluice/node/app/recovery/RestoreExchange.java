@@ -6,7 +6,7 @@ import io.grpc.Server;
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.PeerServer;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.raft.transport.SharedPort;
@@ -33,7 +33,7 @@ final class RestoreExchange implements AutoCloseable {
     private final Members members;
     private final RestoreFiles files;
     private final Path fetched;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final Server server;
 
     /** Writes the content of a file. */
@@ -49,7 +49,7 @@ final class RestoreExchange implements AutoCloseable {
         this.server = PeerServer.builder(members, network.bindHost(), new SharedPort(network.tls()), files)
                 .build()
                 .start();
-        this.links = new PeerLinks(members, network.tls());
+        this.channels = new PeerChannels(members, network.tls());
     }
 
     /** Keeps what an interrupted restore has published, because others may have read it. */
@@ -96,7 +96,7 @@ final class RestoreExchange implements AutoCloseable {
         try (OutputStream out = Files.newOutputStream(fetched)) {
             var request = ReadRestoreFileRequest.newBuilder().setName(name);
             while (true) {
-                ByteString data = links.to(node)
+                ByteString data = channels.to(node)
                         .restoreStub(CALL_MILLIS)
                         .readRestoreFile(request.build())
                         .getData();
@@ -111,7 +111,7 @@ final class RestoreExchange implements AutoCloseable {
 
     @Override
     public void close() {
-        links.close();
+        channels.close();
         try {
             server.shutdownNow().awaitTermination();
         } catch (InterruptedException e) {

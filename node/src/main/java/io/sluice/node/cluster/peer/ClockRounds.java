@@ -17,7 +17,7 @@ public final class ClockRounds implements AutoCloseable {
     private static final long FIRST_ROUNDS_MILLIS = 100;
 
     private final Members members;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final ClusterClock clock;
     private final Timer timer;
     /** The nodes whose clocks {@link #observe} has requested since the last round. */
@@ -28,9 +28,9 @@ public final class ClockRounds implements AutoCloseable {
     /**
      * @param timer must be stopped only after this is closed
      */
-    public ClockRounds(Members members, PeerLinks links, ClusterClock clock, Timer timer) {
+    public ClockRounds(Members members, PeerChannels channels, ClusterClock clock, Timer timer) {
         this.members = members;
-        this.links = links;
+        this.channels = channels;
         this.clock = clock;
         this.timer = timer;
     }
@@ -44,7 +44,7 @@ public final class ClockRounds implements AutoCloseable {
         for (NodeId node : members.others()) {
             boolean due = !observed.remove(node) || !clock.agreed();
             if (due && members.voters().contains(node)) {
-                var unused = read(node, () -> links.to(node).status(ROUND_MILLIS));
+                var unused = read(node, () -> channels.to(node).status(ROUND_MILLIS));
             }
         }
         var unused = timer.newTimeout(

@@ -11,13 +11,13 @@ import io.sluice.peer.v1.QueryReplicaRequest;
 import java.util.Optional;
 
 /** Reads the replicas of other nodes as they are, whether they lead or not. */
-public record PeerReplicas(PeerLinks links) {
+public record PeerReplicas(PeerChannels channels) {
     private static final long CALL_MILLIS = 5_000;
 
     /** Blocks. Empty if the node does not answer. */
     public Optional<Reply> query(NodeId node, TabletId tablet, Query query) {
         try {
-            return Optional.of(ReplyCodec.decode(links.to(node)
+            return Optional.of(ReplyCodec.decode(channels.to(node)
                     .blockingStub(CALL_MILLIS)
                     .queryReplica(QueryReplicaRequest.newBuilder()
                             .setTablet(tablet.value())

@@ -30,7 +30,7 @@ public final class Probes implements AutoCloseable {
             BRIEF.toBuilder().setPadding(padding()).build();
 
     private final Members members;
-    private final PeerLinks own;
+    private final PeerChannels own;
     private final RaftConnections raft;
 
     /** How a probe has ended. */
@@ -42,7 +42,7 @@ public final class Probes implements AutoCloseable {
     }
 
     /** @param own connections that nothing else uses; they are closed with this */
-    public Probes(Members members, PeerLinks own, RaftConnections raft) {
+    public Probes(Members members, PeerChannels own, RaftConnections raft) {
         this.members = members;
         this.own = own;
         this.raft = raft;
@@ -81,16 +81,16 @@ public final class Probes implements AutoCloseable {
 
     private CompletableFuture<Outcome> send(NodeId node, Set<Traffic> ofRaft) {
         own.closeOutdated();
-        PeerLink link = own.to(node);
+        PeerChannel channel = own.to(node);
         CompletableFuture<?>[] raftCalls = ofRaft.stream()
                 .map(traffic -> overRaft(node, traffic, traffic == Traffic.ENTRIES ? PADDED : BRIEF))
                 .toArray(CompletableFuture<?>[]::new);
-        return link.status(PADDED, TIMEOUT_MILLIS)
+        return channel.status(PADDED, TIMEOUT_MILLIS)
                 .thenCompose(answer -> CompletableFuture.allOf(raftCalls)
                         .handle((answers, failure) -> failure == null ? Outcome.ANSWERED : Outcome.RAFT_FAILED))
                 .exceptionally(failure -> {
                     // TCP would repeat the lost packets ever more rarely, and so hide the end of the fault.
-                    own.discard(node, link);
+                    own.discard(node, channel);
                     return Outcome.CALL_FAILED;
                 });
     }

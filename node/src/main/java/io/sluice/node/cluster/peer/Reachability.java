@@ -51,7 +51,10 @@ public final class Reachability implements AutoCloseable {
      * @param listener called for each answer, on a thread that must not block; false if another node has answered
      */
     public void start(
-            PeerLinks links, RaftConnections raft, ClockRounds clocks, BiPredicate<NodeId, StatusResponse> listener) {
+            PeerChannels channels,
+            RaftConnections raft,
+            ClockRounds clocks,
+            BiPredicate<NodeId, StatusResponse> listener) {
         StatusRequests requests = new StatusRequests(members, raft);
         Runnable round = () -> {
             if (!closed) {
@@ -59,7 +62,7 @@ public final class Reachability implements AutoCloseable {
                 List<NodeId> others = members.others();
                 heardNanos.keySet().retainAll(others);
                 statuses.keySet().retainAll(heardNanos.keySet());
-                others.stream().filter(asking::add).forEach(node -> ask(node, links, requests, clocks, listener));
+                others.stream().filter(asking::add).forEach(node -> ask(node, channels, requests, clocks, listener));
             }
         };
         round.run();
@@ -68,12 +71,12 @@ public final class Reachability implements AutoCloseable {
 
     private void ask(
             NodeId node,
-            PeerLinks links,
+            PeerChannels channels,
             StatusRequests requests,
             ClockRounds clocks,
             BiPredicate<NodeId, StatusResponse> listener) {
-        PeerLink link = links.to(node);
-        var unused = clocks.observe(node, () -> requests.ask(node, link, SILENT_MILLIS))
+        PeerChannel channel = channels.to(node);
+        var unused = clocks.observe(node, () -> requests.ask(node, channel, SILENT_MILLIS))
                 .whenComplete((status, failure) -> {
                     asking.remove(node);
                     if (failure == null && listener.test(node, status)) {
@@ -83,9 +86,9 @@ public final class Reachability implements AutoCloseable {
                         answered(node);
                     } else if (failure == null
                             && (status.getFormed() || !status.getNodeId().equals(node.value()))) {
-                        links.discard(node, link);
+                        channels.discard(node, channel);
                     } else {
-                        link.restartIfConnecting();
+                        channel.restartIfConnecting();
                     }
                 });
     }

@@ -33,7 +33,7 @@ final class StatusRequests {
         this.raft = raft;
     }
 
-    CompletableFuture<StatusResponse> ask(NodeId node, PeerLink forwarding, long timeoutMillis) {
+    CompletableFuture<StatusResponse> ask(NodeId node, PeerChannel forwarding, long timeoutMillis) {
         StatusRequest request = StatusRequest.newBuilder()
                 .setMember(MembershipCodec.toRecord(members.address(members.self())))
                 .build();

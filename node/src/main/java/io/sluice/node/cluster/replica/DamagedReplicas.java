@@ -2,7 +2,7 @@ package io.sluice.node.cluster.replica;
 
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.peer.ForwardedCommand;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.TabletCommand;
@@ -38,7 +38,7 @@ public final class DamagedReplicas {
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final RaftHost host;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final Reachability reachability;
     private final Consumer<Boolean> outcomes;
     private final Map<TabletId, Failure> failures = new HashMap<>();
@@ -48,9 +48,10 @@ public final class DamagedReplicas {
     private record Holder(NodeId node, ReplicaReport replica) {}
 
     /** {@code outcomes} is told whether each attempt has succeeded. */
-    public DamagedReplicas(RaftHost host, PeerLinks links, Reachability reachability, Consumer<Boolean> outcomes) {
+    public DamagedReplicas(
+            RaftHost host, PeerChannels channels, Reachability reachability, Consumer<Boolean> outcomes) {
         this.host = host;
-        this.links = links;
+        this.channels = channels;
         this.reachability = reachability;
         this.outcomes = outcomes;
     }
@@ -101,7 +102,7 @@ public final class DamagedReplicas {
     /** Commits an entry without this node, and returns an index that is not before it. */
     private long commit(NodeId leader, TabletId tablet) throws IOException {
         Command noOp = new TabletCommand.NoOp();
-        links.to(leader)
+        channels.to(leader)
                 .execute(
                         tablet,
                         new ForwardedCommand(
@@ -112,14 +113,14 @@ public final class DamagedReplicas {
                                 OptionalLong.empty()))
                 .orTimeout(CALL_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        return report(links.to(leader).status(CALL_MILLIS).join(), tablet)
+        return report(channels.to(leader).status(CALL_MILLIS).join(), tablet)
                 .filter(ReplicaReport::getReady)
                 .orElseThrow(() -> new IOException(leader + " no longer leads"))
                 .getAppliedIndex();
     }
 
     private byte[] configuration(NodeId node, TabletId tablet) {
-        return links.to(node)
+        return channels.to(node)
                 .blockingStub(CALL_MILLIS)
                 .readConfiguration(ReadConfigurationRequest.newBuilder()
                         .setTablet(tablet.value())

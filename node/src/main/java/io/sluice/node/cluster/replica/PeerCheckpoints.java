@@ -6,7 +6,7 @@ import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.CheckpointSource;
@@ -44,14 +44,14 @@ public final class PeerCheckpoints implements CheckpointSource {
     private static final int PASSES_MAX = 4;
     private static final Duration VERIFY_STEP = Duration.ofSeconds(10);
 
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final SegmentTransfer segments;
     private final Repairs repairs;
     private final Counter fetchedBytes;
     private final Function<TabletId, OptionalLong> bytesPerSecond;
 
     public PeerCheckpoints(
-            PeerLinks links,
+            PeerChannels channels,
             SegmentTransfer segments,
             Repairs repairs,
             Function<TabletId, OptionalLong> bytesPerSecond,
@@ -63,7 +63,7 @@ public final class PeerCheckpoints implements CheckpointSource {
                 .baseUnit("bytes")
                 .description("snapshots that this node fetched from leaders")
                 .register(meters);
-        this.links = links;
+        this.channels = channels;
     }
 
     @Override
@@ -106,7 +106,7 @@ public final class PeerCheckpoints implements CheckpointSource {
         Context.CancellableContext call = Context.current().withCancellation();
         Context outer = call.attach();
         try {
-            return receiver.receive(links.to(from)
+            return receiver.receive(channels.to(from)
                     .blockingStub(ATTEMPT_MILLIS_MAX)
                     .fetchCheckpoint(FetchCheckpointRequest.newBuilder()
                             .setTablet(tablet.value())

@@ -3,7 +3,7 @@ package io.sluice.node.cluster.replica;
 import io.grpc.Status;
 import io.netty.util.Timer;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.UnaryReplies;
 import io.sluice.node.cluster.replica.Comparison.Compared;
 import io.sluice.node.cluster.replica.Comparison.Verdict;
@@ -35,13 +35,13 @@ public final class ReplicaComparison {
     private static final long ANSWER_MILLIS = 300;
 
     private final Members members;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final ReplicaDigests own;
     private final Timer timer;
 
-    public ReplicaComparison(Members members, PeerLinks links, ReplicaDigests own, Timer timer) {
+    public ReplicaComparison(Members members, PeerChannels channels, ReplicaDigests own, Timer timer) {
         this.members = members;
-        this.links = links;
+        this.channels = channels;
         this.own = own;
         this.timer = timer;
     }
@@ -92,7 +92,7 @@ public final class ReplicaComparison {
 
     private CompletableFuture<ReplicaDigest> digestOf(NodeId node, TabletId tablet, long millis) {
         CompletableFuture<DigestReplicaResponse> answer = new CompletableFuture<>();
-        links.to(node)
+        channels.to(node)
                 .stub(millis)
                 .digestReplica(
                         DigestReplicaRequest.newBuilder()

@@ -5,7 +5,7 @@ import io.netty.util.Timer;
 import io.sluice.node.cluster.peer.Failures;
 import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -61,7 +61,7 @@ public final class TabletRouter implements Router {
     private final Members members;
     private final Tablets tablets;
     private final LocalTablets local;
-    private final PeerLinks links;
+    private final PeerChannels channels;
     private final CatalogCache catalog;
     private final Reachability reachability;
     private final Timer timer;
@@ -77,7 +77,7 @@ public final class TabletRouter implements Router {
             Members members,
             Tablets tablets,
             LocalTablets local,
-            PeerLinks links,
+            PeerChannels channels,
             CatalogCache catalog,
             Reachability reachability,
             Timer timer,
@@ -85,7 +85,7 @@ public final class TabletRouter implements Router {
         this.members = members;
         this.tablets = tablets;
         this.local = local;
-        this.links = links;
+        this.channels = channels;
         this.catalog = catalog;
         this.reachability = reachability;
         this.timer = timer;
@@ -121,7 +121,7 @@ public final class TabletRouter implements Router {
             ForwardedCommand call = new ForwardedCommand(requestId, command, item, deadlineNanos, waitLeft, endWait);
             return leader.equals(members.self())
                     ? local.execute(tablet, call)
-                    : links.to(leader).execute(tablet, call);
+                    : channels.to(leader).execute(tablet, call);
         });
         if (command.polledResource().isPresent()) {
             attempt.unheard =
@@ -142,7 +142,7 @@ public final class TabletRouter implements Router {
                 deadlineNanos,
                 leader -> leader.equals(members.self())
                         ? local.query(tablet, query)
-                        : links.to(leader).query(tablet, query, deadlineNanos));
+                        : channels.to(leader).query(tablet, query, deadlineNanos));
     }
 
     /**

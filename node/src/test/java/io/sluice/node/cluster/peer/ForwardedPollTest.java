@@ -54,7 +54,7 @@ final class ForwardedPollTest {
             })
             .build()
             .start();
-    private final PeerLink link = new PeerLink(
+    private final PeerChannel channel = new PeerChannel(
             new NodeAddress(
                     new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, server.getPort()),
             Optional.empty());
@@ -86,7 +86,7 @@ final class ForwardedPollTest {
 
     @AfterEach
     void stop() {
-        link.close();
+        channel.close();
         server.shutdownNow();
     }
 
@@ -100,7 +100,7 @@ final class ForwardedPollTest {
     @Test
     void whatTheLeaderHasReceivedForACallerWhoHasGoneStillComes() throws Exception {
         ForwardedCommand call = poll();
-        CompletableFuture<Reply> reply = link.execute(TABLET, call);
+        CompletableFuture<Reply> reply = channel.execute(TABLET, call);
         Poll there = polls.waiting().take();
 
         call.callerGone().complete(null);
@@ -114,10 +114,10 @@ final class ForwardedPollTest {
 
     @Test
     void aPollWhoseNodeIsCutOffIsDropped() throws Exception {
-        var unused = link.execute(TABLET, poll());
+        var unused = channel.execute(TABLET, poll());
         Poll there = polls.waiting().take();
 
-        link.close();
+        channel.close();
 
         await().until(there.reply()::isCancelled);
         assertThat(there.call().callerGone()).as("that node asks again").isNotDone();

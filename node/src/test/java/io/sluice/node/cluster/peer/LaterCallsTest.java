@@ -58,10 +58,10 @@ final class LaterCallsTest {
     @Test
     void aCommandOrQueryOfALaterReleaseIsRefusedAndTheStreamGoesOn() throws Exception {
         NodeAddress address = serve(responses -> new ForwardedCalls(new Answering(), responses));
-        try (PeerLink link = new PeerLink(address, Optional.empty())) {
+        try (PeerChannel channel = new PeerChannel(address, Optional.empty())) {
             List<ForwardResponse> heard = new CopyOnWriteArrayList<>();
             StreamObserver<ForwardRequest> calls =
-                    link.stub(TimeUnit.MINUTES.toMillis(1)).forward(new Hearing<>(heard));
+                    channel.stub(TimeUnit.MINUTES.toMillis(1)).forward(new Hearing<>(heard));
 
             calls.onNext(request(1).setCommand(laterCommand()).build());
             calls.onNext(request(2).setQuery(LATER).build());
@@ -82,11 +82,11 @@ final class LaterCallsTest {
             stream.complete(responses);
             return new Hearing<>(new CopyOnWriteArrayList<>());
         });
-        try (PeerLink link = new PeerLink(address, Optional.empty())) {
+        try (PeerChannel channel = new PeerChannel(address, Optional.empty())) {
             long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
             Query query = new QueueQuery.Peek(new ResourceId(1));
-            CompletableFuture<Reply> one = link.query(TABLET, query, deadlineNanos);
-            CompletableFuture<Reply> other = link.query(TABLET, query, deadlineNanos);
+            CompletableFuture<Reply> one = channel.query(TABLET, query, deadlineNanos);
+            CompletableFuture<Reply> other = channel.query(TABLET, query, deadlineNanos);
 
             stream.join().onNext(reply(1, LATER));
             stream.join().onNext(reply(2, ByteString.copyFrom(ReplyCodec.encode(Reply.Done.DONE))));

@@ -47,7 +47,7 @@ final class ProbesTest {
         RaftConfig config = RaftConfig.of(SELF, "test", new TreeMap<>(Map.of(SELF, "127.0.0.1:1")), folder);
         try (TransportThreads threads = new TransportThreads();
                 RaftConnections raft = new RaftConnections(config, threads);
-                Probes probes = new Probes(members, new PeerLinks(members, Optional.empty()), raft)) {
+                Probes probes = new Probes(members, new PeerChannels(members, Optional.empty()), raft)) {
             // The first connection of a JVM can take longer than a probe may.
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> probes.probe(OTHER, Set.of()).join() == Probes.Outcome.ANSWERED);

@@ -85,8 +85,8 @@ final class StalledPeerTest {
             stream.complete(responses);
             return new Answering(responses);
         });
-        try (PeerLink link = new PeerLink(address, Optional.empty())) {
-            List<CompletableFuture<Reply>> calls = callMany(link);
+        try (PeerChannel peer = new PeerChannel(address, Optional.empty())) {
+            List<CompletableFuture<Reply>> calls = callMany(peer);
 
             assertThat(calls.stream().filter(call -> !call.isDone()).count())
                     .isBetween(1L, PeerStream.REQUEST_BYTES_MAX / MIB);
@@ -94,11 +94,11 @@ final class StalledPeerTest {
 
             // Nobody waits for them any more, but gRPC still has them.
             calls.forEach(call -> call.cancel(false));
-            assertRefused(callMany(link).get(CALLS - 1));
+            assertRefused(callMany(peer).get(CALLS - 1));
 
             stream.join().request(Integer.MAX_VALUE);
             await().atMost(20, TimeUnit.SECONDS)
-                    .untilAsserted(() -> assertThat(call(link)).succeedsWithin(Duration.ofSeconds(5)));
+                    .untilAsserted(() -> assertThat(call(peer)).succeedsWithin(Duration.ofSeconds(5)));
         }
     }
 
@@ -222,15 +222,15 @@ final class StalledPeerTest {
                 new NodeId("n2"), InetAddress.getLoopbackAddress().getHostAddress(), 0, 0, started.getPort());
     }
 
-    private static List<CompletableFuture<Reply>> callMany(PeerLink link) {
-        return IntStream.range(0, CALLS).mapToObj(number -> call(link)).toList();
+    private static List<CompletableFuture<Reply>> callMany(PeerChannel peer) {
+        return IntStream.range(0, CALLS).mapToObj(number -> call(peer)).toList();
     }
 
-    private static CompletableFuture<Reply> call(PeerLink link) {
+    private static CompletableFuture<Reply> call(PeerChannel peer) {
         Command command = send(MIB);
         Bytes item = new Bytes(EntryCodec.encodeItem(RequestId.NONE, command));
         long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        return link.execute(
+        return peer.execute(
                 TABLET, new ForwardedCommand(RequestId.NONE, command, item, deadlineNanos, OptionalLong.empty()));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.util.HashedWheelTimer;
 import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.peer.StatusRounds;
 import io.sluice.node.command.CatalogCommand;
@@ -56,8 +56,8 @@ final class TabletRouterTest {
         StatusRounds.passWithoutAnswers(reachability, nanos, Reachability.SILENT_MILLIS);
         Leaderless tablets = new Leaderless();
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(tablets, links, reachability, timer, Duration.ofMinutes(1));
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(tablets, channels, reachability, timer, Duration.ofMinutes(1));
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -91,8 +91,8 @@ final class TabletRouterTest {
         status.addReplicasBuilder().setTablet(0).setFormat(Format.NEWEST);
         StatusRounds.report(reachability, new NodeId("n2"), status.build());
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(closed, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(closed, channels, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
 
             assertThat(router.format(TabletId.CATALOG)).isEqualTo(Format.NEWEST);
         } finally {
@@ -105,8 +105,8 @@ final class TabletRouterTest {
         ChangingLeaders tablets = new ChangingLeaders();
         Reachability reachability = new Reachability(MEMBERS, () -> 0);
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(tablets, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(tablets, channels, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -125,8 +125,8 @@ final class TabletRouterTest {
         SilentLeader tablets = new SilentLeader(earlierRefusals);
         Reachability reachability = new Reachability(MEMBERS, () -> 0);
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(tablets, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(tablets, channels, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -148,9 +148,9 @@ final class TabletRouterTest {
             long electionTimeoutMillis, long deadlineSeconds, ProposeFailure.Kind expected) {
         Reachability reachability = new Reachability(MEMBERS, () -> 0);
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
             TabletRouter router =
-                    router(new Leaderless(), links, reachability, timer, Duration.ofMillis(electionTimeoutMillis));
+                    router(new Leaderless(), channels, reachability, timer, Duration.ofMillis(electionTimeoutMillis));
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -168,8 +168,8 @@ final class TabletRouterTest {
         AtomicLong nanos = new AtomicLong();
         Reachability reachability = new Reachability(MEMBERS, nanos::get);
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(new Leaderless(), links, reachability, timer, Duration.ofMinutes(1));
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(new Leaderless(), channels, reachability, timer, Duration.ofMinutes(1));
             nanos.set(TimeUnit.SECONDS.toNanos(4));
 
             CompletableFuture<Reply> answer = router.query(
@@ -199,9 +199,9 @@ final class TabletRouterTest {
             }
         };
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
             TabletRouter router =
-                    router(leader, links, new Reachability(MEMBERS, () -> 0), timer, DEFAULT_ELECTION_TIMEOUT);
+                    router(leader, channels, new Reachability(MEMBERS, () -> 0), timer, DEFAULT_ELECTION_TIMEOUT);
 
             CompletableFuture<Reply> answer = router.execute(
                     TabletId.CATALOG,
@@ -238,8 +238,8 @@ final class TabletRouterTest {
         Reachability reachability = new Reachability(MEMBERS, nanos::get);
         StatusRounds.passWithoutAnswers(reachability, nanos, Reachability.SILENT_MILLIS);
         HashedWheelTimer timer = new HashedWheelTimer();
-        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(follower, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(follower, channels, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
             // With this deadline, a call that needs the leader fails before it connects.
             long pastNanos = System.nanoTime();
 
@@ -267,12 +267,12 @@ final class TabletRouterTest {
 
     private static TabletRouter router(
             Leaderless tablets,
-            PeerLinks links,
+            PeerChannels channels,
             Reachability reachability,
             HashedWheelTimer timer,
             Duration electionTimeout) {
         return new TabletRouter(
-                MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer, electionTimeout);
+                MEMBERS, tablets, tablets, channels, new CatalogCache(tablets), reachability, timer, electionTimeout);
     }
 
     private static final class SilentLeader extends Leaderless {

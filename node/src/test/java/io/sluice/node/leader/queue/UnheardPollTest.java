@@ -3,7 +3,7 @@ package io.sluice.node.leader.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
@@ -63,7 +63,7 @@ final class UnheardPollTest {
             members,
             tablet,
             leadership,
-            new PeerLinks(members, Optional.empty()),
+            new PeerChannels(members, Optional.empty()),
             catalog,
             new Reachability(members, () -> 0),
             timer,

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A peer that cannot be reached is tried again soon, however often that failed. */
 @Timeout(20)
-final class PeerLinkTest {
+final class PeerChannelTest {
     /** gRPC's own pauses (1 s, then each 1.6 times the one before) would take minutes for as many. */
     private static final int ATTEMPTS = 10;
 
@@ -26,10 +26,10 @@ final class PeerLinkTest {
         try (ServerSocket door = new ServerSocket(Ports.free(), ATTEMPTS, InetAddress.getLoopbackAddress())) {
             NodeAddress address = new NodeAddress(
                     new NodeId("n2"), door.getInetAddress().getHostAddress(), 0, 0, door.getLocalPort());
-            try (PeerLink link = new PeerLink(address, Optional.empty())) {
+            try (PeerChannel channel = new PeerChannel(address, Optional.empty())) {
                 assertThatThrownBy(() -> {
                             door.close();
-                            link.blockingStub(5_000).status(StatusRequest.getDefaultInstance());
+                            channel.blockingStub(5_000).status(StatusRequest.getDefaultInstance());
                         })
                         .isInstanceOf(StatusRuntimeException.class);
                 assertThat(attempts(address.peerPort())).isEqualTo(ATTEMPTS);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The connection to one peer: a gRPC channel, and a single stream that carries all forwarded calls. When the stream
  * breaks, its calls fail as unknown and the next call opens a new stream. Reconnects without limit.
  */
-public final class PeerLink implements AutoCloseable {
+public final class PeerChannel implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 16 << 20;
 
     /**
@@ -59,7 +59,7 @@ public final class PeerLink implements AutoCloseable {
     private volatile @Nullable PeerStream connection;
     private long correlationAtLastCheck;
 
-    PeerLink(NodeAddress address, Optional<PeerHandshakes> tls) {
+    PeerChannel(NodeAddress address, Optional<PeerHandshakes> tls) {
         this.address = address;
         this.channel = PeerHandshakes.channel(address.host(), address.peerPort(), tls)
                 .directExecutor()
