@@ -11,9 +11,10 @@ enum ExampleLanguage {
     JAVASCRIPT,
     BOTO3;
 
-    static final Path SOURCES = Tools.EXAMPLES.resolve("programs");
+    /** @param installed the folder, within that of the installed clients, of those that use these clients */
+    record Programs(Path sources, String installed) {}
 
-    List<String> command(String program) {
+    List<String> command(Programs programs, String program) {
         return switch (this) {
             case JAVA ->
                 List.of(
@@ -21,18 +22,20 @@ enum ExampleLanguage {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         ForeignClient.root().resolveSibling("client/cli/target/sluice-cli.jar") + ":"
-                                + SOURCES.resolve("java"),
-                        SOURCES + "/java/io/sluice/examples/" + Character.toUpperCase(program.charAt(0))
+                                + programs.sources().resolve("java"),
+                        programs.sources() + "/java/io/sluice/examples/" + Character.toUpperCase(program.charAt(0))
                                 + program.substring(1) + ".java");
-            case PYTHON -> ClientPackage.PYTHON.program(program).command();
-            case GO -> ClientPackage.GO.program(program).command();
-            case JAVASCRIPT -> ClientPackage.TYPESCRIPT.program(program).command();
+            case PYTHON ->
+                ClientPackage.PYTHON.program(programs.installed() + program).command();
+            case GO -> ClientPackage.GO.program(programs.installed() + program).command();
+            case JAVASCRIPT ->
+                ClientPackage.TYPESCRIPT.program(programs.installed() + program).command();
             case BOTO3 ->
                 List.of(
                         "env",
                         "PYTHONPATH=" + ForeignClient.root().resolve("target/python"),
                         "python3",
-                        SOURCES + "/boto3/" + program + ".py");
+                        programs.sources() + "/boto3/" + program + ".py");
         };
     }
 }

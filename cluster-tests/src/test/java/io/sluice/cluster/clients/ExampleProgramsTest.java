@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("tools")
 @ParameterizedClass
 @EnumSource(ExampleLanguage.class)
-final class ExampleProgramsTest {
+class ExampleProgramsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER =
             ClusterExtension.of(() -> ClusterPlan.ofThree().withTls().withKeys(AccessKeys.rootKey()));
@@ -69,6 +70,7 @@ final class ExampleProgramsTest {
                 cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(",")));
         variables.put("SLUICE_TLS_CA", authorities);
         variables.put("AWS_CA_BUNDLE", authorities);
+        variables.put("PYTHONPATH", ForeignClient.root() + "/target/clients");
         try (SluiceClient root =
                 SluiceClient.open(ClientConfig.fromEnvironment(variables).with(AccessKeys.ROOT))) {
             AccessCredentials key = AccessKeys.create(
@@ -80,10 +82,19 @@ final class ExampleProgramsTest {
             variables.put("AWS_ACCESS_KEY_ID", key.keyId());
             variables.put("AWS_SECRET_ACCESS_KEY", key.secret());
         }
-        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        assertThat(Main.run(variables, out, out, "apply", ExampleLanguage.SOURCES + "/resources.yaml"))
-                .isZero();
         client = SluiceClient.open(ClientConfig.fromEnvironment(variables));
+    }
+
+    /** {@link LastReleaseTest} checks those of the last release. */
+    ExampleLanguage.Programs programs() {
+        return new ExampleLanguage.Programs(Tools.EXAMPLES.resolve("programs"), "");
+    }
+
+    @BeforeEach
+    void applyTheResources() {
+        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        assertThat(Main.run(variables, out, out, "apply", programs().sources() + "/resources.yaml"))
+                .isZero();
     }
 
     @AfterEach
@@ -169,7 +180,7 @@ final class ExampleProgramsTest {
         return Tools.command(
                 cluster.httpAddress(cluster.node(1)),
                 variables,
-                Stream.concat(language.command(program).stream(), Stream.of(arguments))
+                Stream.concat(language.command(programs(), program).stream(), Stream.of(arguments))
                         .toArray());
     }
 

@@ -70,6 +70,14 @@ public final class Launcher {
         return Commands.attempt(builder);
     }
 
+    /** Starts lines of bash in the same environment, and adds their output to a file. */
+    public Process start(String lines, Path log) throws IOException {
+        return inEnvironment(List.of("bash", "-c", lines))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+    }
+
     private ProcessBuilder inEnvironment(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_"));

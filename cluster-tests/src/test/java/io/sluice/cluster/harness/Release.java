@@ -60,6 +60,19 @@ public enum Release {
         return this != FORMAT_1;
     }
 
+    /** Writes these files and folders of its source tree into a directory. */
+    public void unpack(Path directory, String... paths) {
+        String git = "git -C .. ";
+        Prerequisites.require(
+                Commands.attempt("sh", "-c", git + "cat-file -e " + commit).exitCode() == 0,
+                "Commit " + commit,
+                "use a git clone with the whole history");
+        Commands.run(
+                "sh",
+                "-c",
+                git + "archive " + commit + " " + String.join(" ", paths) + " | tar -xC '" + directory + "'");
+    }
+
     /** Its jar, which is built from the repository's history unless the user's cache has it. */
     public Path node() {
         ProcessBuilder build = new ProcessBuilder("src/test/releases/build.sh", commit);
