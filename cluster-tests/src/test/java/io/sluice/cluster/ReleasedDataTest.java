@@ -1,6 +1,7 @@
 package io.sluice.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
@@ -10,6 +11,8 @@ import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Release;
 import io.sluice.cluster.harness.StoredFanout;
 import io.sluice.cluster.harness.StoredThings;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,15 +31,43 @@ final class ReleasedDataTest {
             names = {"FORMAT_10", "VERSION_0_3"})
     @Tag("verify")
     void everythingThatAReleaseStoredIsThere(Release release) throws Exception {
+        assertOpensWhole(release, false);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("release")
+    void killsDuringTheRaiseOfItsFormatAndALateFollowerLoseNothing(Release release) throws Exception {
+        assertOpensWhole(release, true);
+    }
+
+    /** All but one of several nodes raise the format and commit further entries, which leaves that one behind. */
+    private static void startWithFaults(Cluster cluster, Release release) throws IOException {
+        List<NodeProcess> majority =
+                cluster.nodes().subList(0, Math.max(1, cluster.nodes().size() - 1));
+        if (release.format() < Release.newest().format()) {
+            new FormatKills(cluster).atTheFirstStart(majority);
+        }
+        majority.forEach(NodeProcess::start);
+        await().atMost(Cluster.HEALTHY_WITHIN).until(() -> majority.stream().allMatch(cluster::isReady));
+    }
+
+    private static void assertOpensWhole(Release release, boolean withFaults) throws Exception {
         RecordedRelease recorded = new RecordedRelease(release);
         try (Cluster cluster = recorded.unpack();
                 SluiceClient client = cluster.client()) {
+            if (withFaults) {
+                startWithFaults(cluster, release);
+            }
             cluster.nodes().forEach(NodeProcess::start);
             cluster.awaitLed();
             recorded.liftQuota(cluster, client);
             StoredThings things = new StoredThings(cluster, recorded.ids());
 
             assertThat(recorded.ask(cluster, client, things)).containsAll(recorded.answers());
+            if (withFaults) {
+                new FormatKills(cluster).whileFinalizing();
+            }
             new Operator(cluster).run("cluster finalize");
             assertThat(recorded.ask(cluster, client, things)).containsAll(recorded.answers());
 
@@ -56,12 +87,11 @@ final class ReleasedDataTest {
         Directories.delete(recorded.directory());
     }
 
-    /** Each needs four nodes, and every build opens the same kinds of data in the newest recording. */
+    /** Every build restores the same kinds of data from the newest recording. */
     @ParameterizedTest
     @EnumSource(names = {"FORMAT_10", "VERSION_0_3"})
     @Tag("release")
-    void aReleaseOfFormat10OpensAndIsRestored(Release release) throws Exception {
-        everythingThatAReleaseStoredIsThere(release);
+    void aBackupOfFormat10IsRestored(Release release) throws Exception {
         itsBackupIsRestoredWithItsKeysAndItsTier(release);
     }
 

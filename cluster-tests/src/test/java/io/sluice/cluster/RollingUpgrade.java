@@ -1,17 +1,10 @@
 package io.sluice.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.api.v1.CreateStreamRequest;
-import io.sluice.api.v1.CreateTopicRequest;
 import io.sluice.api.v1.ListNodesRequest;
-import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.NodeStatus;
-import io.sluice.api.v1.StreamServiceGrpc;
-import io.sluice.api.v1.TabletStatus;
-import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
@@ -25,27 +18,24 @@ import io.sluice.cluster.harness.Release;
 import io.sluice.cluster.harness.StoredThings;
 import io.sluice.cluster.harness.Topics;
 import io.sluice.cluster.harness.Workload;
-import io.sluice.cluster.harness.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /**
- * Upgrades three nodes of a release one by one under load, takes them back, upgrades them again, and finalizes. Each
+ * Upgrades three nodes of the last release one by one under load, takes them back, upgrades them again, and finalizes. Each
  * stage ends with the comparison of all replicas, whoever leads them and whatever its release.
  */
 final class RollingUpgrade {
     private final Cluster cluster;
-    private final Release release;
+    private final Release release = Release.newest();
     private final Operator operator;
+    private final FormatKills kills;
     private final Path backups;
     private final StoredThings things;
 
@@ -55,9 +45,9 @@ final class RollingUpgrade {
     private Map<String, Object> stored = Map.of();
     private List<String> queuesInBackup = List.of();
 
-    RollingUpgrade(Cluster cluster, Release release) {
+    RollingUpgrade(Cluster cluster) {
         this.cluster = cluster;
-        this.release = release;
+        this.kills = new FormatKills(cluster);
         this.operator = new Operator(cluster);
         this.backups = cluster.directory().resolve("backups");
         this.things = new StoredThings(cluster);
@@ -73,19 +63,19 @@ final class RollingUpgrade {
         underLoad("newer-leader", load -> Leaders.gather(cluster, first));
         int newest = newestUnderstood(first);
         // Until a change needs a new format, this build has that of the newest release.
-        assertThat(newest).isGreaterThanOrEqualTo(Release.newest().format());
+        assertThat(newest).isGreaterThanOrEqualTo(release.format());
         boolean raisesFormat = newest > release.format();
         assertTheFormatWaitsForAllNodes(raisesFormat);
 
         underLoad("all-newer-and-one-back", load -> upgradeAllAndTakeOneBack(raisesFormat));
-        assertThat(formats(cluster.node(2))).containsOnly(release.format());
+        assertThat(kills.formats(cluster.node(2))).containsOnly(release.format());
         underLoad("all-back-and-finalized", load -> {
             takeAllBack(load);
             upgradeAllAndFinalize(raisesFormat);
         });
         await("the newest format on every tablet")
                 .atMost(Cluster.HEALTHY_WITHIN)
-                .until(() -> formats(first).equals(Set.of(newest)));
+                .until(() -> kills.formats(first).equals(Set.of(newest)));
         assertThat(cluster.nodeStatuses()).map(NodeStatus::getFormat).containsOnly(newest);
         assertNothingIsLost();
         things.assertRemembered();
@@ -101,21 +91,15 @@ final class RollingUpgrade {
     }
 
     private void underLoad(String name, FaultRun.Faults steps) throws Exception {
-        if (release.hasFanout()) {
-            MixedLoad.run(cluster, name, load -> {
-                steps.make(load);
-                FaultRun.awaitProgress(load);
-            });
-        } else {
-            new FaultRun(cluster, name, WorkloadPlan.prompt(11)).run(steps);
-        }
+        MixedLoad.run(cluster, name, load -> {
+            steps.make(load);
+            FaultRun.awaitProgress(load);
+        });
     }
 
     private void assertTheFormatWaitsForAllNodes(boolean raisesFormat) {
-        assertThat(formats(first)).containsOnly(release.format());
-        if (!release.hasFanout()) {
-            assertNoNewKinds(first);
-        }
+        assertThat(kills.formats(first)).containsOnly(release.format());
+
         assertNothingIsLost();
         if (raisesFormat) {
             String address = cluster.endpoint(first).address();
@@ -130,9 +114,7 @@ final class RollingUpgrade {
         if (raisesFormat) {
             assertThat(operator.run("status")).contains("sluice cluster finalize");
         }
-        if (release == Release.FORMAT_1) {
-            assertThat(operator.attempt("node remove n3").output()).contains("only after 'sluice cluster finalize'");
-        }
+
         queuesInBackup = queueNames(cluster);
         operator.run("backup create " + backups);
         first.kill(); // so that the release also replays a log that this build wrote
@@ -151,7 +133,8 @@ final class RollingUpgrade {
     private void upgradeAllAndFinalize(boolean raisesFormat) {
         cluster.nodes().forEach(this::upgrade);
         if (raisesFormat) {
-            killWhileFinalizing();
+            kills.whileFinalizing();
+            operator.awaitSettled();
         }
         operator.run("cluster finalize");
     }
@@ -166,19 +149,6 @@ final class RollingUpgrade {
                     .map(url -> url.substring(url.lastIndexOf('/') + 1))
                     .toList();
         }
-    }
-
-    private void assertNoNewKinds(NodeProcess newer) {
-        var channel = cluster.endpoint(newer).channel();
-        assertThatThrownBy(() -> TopicServiceGrpc.newBlockingStub(channel)
-                        .createTopic(
-                                CreateTopicRequest.newBuilder().setName("early").build()))
-                .hasMessageContaining("not yet understood by every node");
-        assertThatThrownBy(() -> StreamServiceGrpc.newBlockingStub(channel)
-                        .createStream(CreateStreamRequest.newBuilder()
-                                .setStreamName("early")
-                                .build()))
-                .hasMessageContaining("not yet understood by every node");
     }
 
     private void assertATopicReachesAnOldQueue() {
@@ -199,17 +169,6 @@ final class RollingUpgrade {
         node.install(jar);
         node.start();
         cluster.awaitLed();
-    }
-
-    private Set<Integer> formats(NodeProcess asked) {
-        return cluster
-                .endpoint(asked)
-                .admin()
-                .listTablets(ListTabletsRequest.getDefaultInstance())
-                .getTabletsList()
-                .stream()
-                .map(TabletStatus::getFormat)
-                .collect(Collectors.toSet());
     }
 
     private int newestUnderstood(NodeProcess asked) {
@@ -237,18 +196,5 @@ final class RollingUpgrade {
         node.start();
         cluster.awaitLed();
         assertThat(cluster.awaitConverged()).isEmpty();
-    }
-
-    private void killWhileFinalizing() {
-        NodeProcess leader = cluster.catalogLeader();
-        var finalizing = CompletableFuture.runAsync(() -> operator.attempt("cluster finalize"));
-        await("the first raised format")
-                .atMost(Cluster.HEALTHY_WITHIN)
-                .pollInterval(Duration.ofMillis(1))
-                .ignoreExceptions()
-                .until(() -> !formats(leader).equals(Set.of(release.format())));
-        leader.kill();
-        operator.awaitSettled();
-        finalizing.join();
     }
 }

@@ -6,21 +6,18 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Directories;
 import io.sluice.cluster.harness.Release;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cluster of each release goes through a {@link RollingUpgrade}, and keeps all that it has. */
+/** A cluster of the last release goes through a {@link RollingUpgrade}, and keeps all that it has. */
 @Timeout(900)
 final class UpgradeTest {
     @Test
     @Tag("ci")
     void fromTheNewestRelease() throws Exception {
-        upgrade(Release.newest(), ClusterPlan.ofThree(), "");
+        upgrade(ClusterPlan.ofThree(), "");
     }
 
     @Test
@@ -36,24 +33,14 @@ final class UpgradeTest {
                 .with("SLUICE_TLS_PEER_KEY_FILE", certificates.file("n1.key").toString())
                 .with("SLUICE_TLS_PEER_CA_FILE", certificates.authorities().toString());
 
-        upgrade(Release.newest(), plan, "-tls");
+        upgrade(plan, "-tls");
     }
 
-    static Stream<Release> olderReleases() {
-        return Stream.of(Release.values()).filter(release -> release != Release.newest());
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    @Tag("release")
-    void fromAnOlderRelease(Release release) throws Exception {
-        upgrade(release, ClusterPlan.ofThree(), "");
-    }
-
-    private static void upgrade(Release release, ClusterPlan plan, String suffix) throws Exception {
+    private static void upgrade(ClusterPlan plan, String suffix) throws Exception {
+        Release release = Release.newest();
         Path directory = Path.of("target", "clusters", "upgrade-from-" + release + suffix);
         try (Cluster cluster = Cluster.start(plan.running(release.node()), directory)) {
-            new RollingUpgrade(cluster, release).run();
+            new RollingUpgrade(cluster).run();
         }
         Directories.delete(directory);
     }

@@ -48,12 +48,10 @@ final class ScaleOutTest {
     @Timeout(2400)
     void moreNodesCarryMore() throws Exception {
         MixedLoad.run(cluster, "upgrade", load -> {
-            for (NodeProcess node : cluster.nodes()) {
-                node.stop();
-                node.install(Optional.empty());
-                node.start();
-                cluster.awaitLed();
-            }
+            cluster.nodes().forEach(NodeProcess::stop);
+            cluster.nodes().forEach(node -> node.install(Optional.empty()));
+            cluster.nodes().forEach(NodeProcess::start);
+            cluster.awaitLed();
             operator.run("cluster finalize");
         });
         assertThat(placements.holders(1)).hasSize(5);

@@ -6,6 +6,7 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
@@ -45,9 +46,13 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A replica on this node with all its components. */
 public final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.Hooks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostedTablet.class);
 
     private final TabletId tablet;
     private final RaftGroupId group;
@@ -229,6 +234,9 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     }
 
     private void startTerm(long term) {
+        if (format() < Format.LOWEST_SERVED) {
+            LOG.info("upgrading the data format tablet={} from={} to={}", tablet, format(), Format.LOWEST_SERVED);
+        }
         new TermStart(term, machine::format, notifier, proposer, this).run();
     }
 
