@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -65,6 +66,10 @@ final class OlderReleasesTest {
             NodeProcess first = cluster.node(1);
             restart(first, Optional.empty());
             awaitAdvice(cluster, first, 503);
+            assertThat(new Operator(cluster).attempt("await-ready --timeout 3").output())
+                    .contains("not ready", ADVICE);
+            await().atMost(Cluster.HEALTHY_WITHIN)
+                    .until(() -> Files.readString(first.log()).contains(ADVICE));
             FaultRun.awaitProgress(load);
             restart(first, Optional.of(release.node()));
             cluster.awaitLed();

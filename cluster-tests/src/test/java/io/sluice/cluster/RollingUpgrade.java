@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Upgrades three nodes of the last release one by one under load, takes them back, upgrades them again, and finalizes. Each
- * stage ends with the comparison of all replicas, whoever leads them and whatever its release.
+ * Upgrades three nodes of the last release one by one under load, takes them back, upgrades them again, and finalizes.
+ * Each stage ends with the comparison of all replicas, whoever leads them and whatever its release.
  */
 final class RollingUpgrade {
     private final Cluster cluster;

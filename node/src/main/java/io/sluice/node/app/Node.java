@@ -65,6 +65,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final long OLDER_NODES_MILLIS = 10_000;
 
     private final NodeConfig config;
     private final WatchedConfig watchedConfig;
@@ -194,6 +195,11 @@ final class Node {
         readiness.note(() -> running.serving().stalled().notice());
         readiness.note(running.serving()::damageNotice);
         readiness.note(running.serving()::olderNodes);
+        running.tasks()
+                .every(
+                        OLDER_NODES_MILLIS,
+                        "older-nodes",
+                        () -> running.serving().olderNodes().ifPresent(LOG::warn));
         readiness.note(() ->
                 running.router().origin().filter(CatalogReply.Origin::paused).map(paused -> Recovery.PAUSED));
     }

@@ -104,7 +104,6 @@ public final class FakeQueue {
 
     public Reply run(QueueCommand command) {
         return switch (command) {
-            case QueueCommand.ReportUnreadable _ -> Reply.Done.DONE;
             case QueueCommand.Create create -> create(create);
             case QueueCommand.Configure configure -> configure(configure);
             case QueueCommand.Send send -> send(send);
@@ -113,7 +112,7 @@ public final class FakeQueue {
             case QueueCommand.ChangeVisibility change -> changeVisibility(change);
             case QueueCommand.Purge _ -> purge();
             case QueueCommand.StartMove start -> startMove(start);
-            case QueueCommand.MoveSelected _ -> Reply.Done.DONE;
+
             case QueueCommand.ContinueMove _ -> continueMove();
             case QueueCommand.CancelMove cancel -> cancelMove(cancel);
             case QueueCommand.ChangeGroups change -> changeGroups(change);
@@ -121,6 +120,7 @@ public final class FakeQueue {
             case QueueCommand.Tag tag -> tag(tag);
             case QueueCommand.Untag untag -> untag(untag);
             case QueueCommand.ReplacePolicy replace -> replacePolicy(replace);
+            default -> Reply.Done.DONE;
         };
     }
 

@@ -10,10 +10,16 @@ import java.util.List;
  * nodes, or the required number of them, answer and hold their replicas.
  *
  * @param incomplete reachable nodes that lack replicas
+ * @param tooOld nodes whose release shares no Raft traffic with that of other nodes
  */
-public record Readiness(int nodes, int nodesReachable, List<String> incomplete, int tablets, int tabletsLed) {
+public record Readiness(
+        int nodes, int nodesReachable, List<String> incomplete, int tablets, int tabletsLed, List<String> tooOld) {
+    /** The format of release 0.4.0. */
+    private static final int ROLLING_FORMAT_MIN = 15;
+
     public Readiness {
         incomplete = List.copyOf(incomplete);
+        tooOld = List.copyOf(tooOld);
     }
 
     public static Readiness of(ListNodesResponse cluster, List<TabletStatus> tablets) {
@@ -30,7 +36,16 @@ public record Readiness(int nodes, int nodesReachable, List<String> incomplete, 
                 tablets.size(),
                 (int) tablets.stream()
                         .filter(tablet -> !tablet.getLeaderNodeId().isEmpty())
-                        .count());
+                        .count(),
+                tooOld(cluster.getNodesList()));
+    }
+
+    private static List<String> tooOld(List<NodeStatus> nodes) {
+        boolean hasNewNode = nodes.stream().anyMatch(node -> node.getFormat() > ROLLING_FORMAT_MIN);
+        return nodes.stream()
+                .filter(node -> hasNewNode && node.getReachable() && node.getFormat() < ROLLING_FORMAT_MIN)
+                .map(NodeStatus::getNodeId)
+                .toList();
     }
 
     /** Returns the ids of the nodes that still warm up. */
@@ -69,11 +84,19 @@ public record Readiness(int nodes, int nodesReachable, List<String> incomplete, 
      */
     public boolean ready(int reachableMin) {
         // More than one tablet, because the catalog cannot store queues.
-        return nodes > 0 && nodesReachable - incomplete.size() >= reachableMin && tablets > 1 && tabletsLed == tablets;
+        return nodes > 0
+                && nodesReachable - incomplete.size() >= reachableMin
+                && tablets > 1
+                && tabletsLed == tablets
+                && tooOld.isEmpty();
     }
 
     @Override
     public String toString() {
+        if (!tooOld.isEmpty()) {
+            return "the release on " + tooOld + " is too old for a rolling upgrade: stop all nodes, then start all"
+                    + " with the new release";
+        }
         return nodesReachable + " of " + nodes + " nodes reachable, " + tabletsLed + " of " + tablets
                 + " tablets have a leader"
                 + (incomplete.isEmpty() ? "" : ", replicas missing on " + String.join(" and ", incomplete));
