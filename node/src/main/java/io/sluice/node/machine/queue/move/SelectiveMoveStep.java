@@ -1,6 +1,5 @@
 package io.sluice.node.machine.queue.move;
 
-import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand.Destination;
 import io.sluice.node.command.QueueCommand.MoveSelected;
 import io.sluice.node.command.QueueReply;
@@ -34,14 +33,11 @@ public final class SelectiveMoveStep {
     private final MessageRemoval removal;
     private final ApplyContext context;
     private final long number;
-    private long arrived;
-    private long left;
+    private final MovedMessages moved;
 
     /** Whether the outbox channel is full, the entry may move no more, or the next source is new. */
     private boolean mustWait;
 
-    private String failure = "";
-    private Optional<String> newSource = Optional.empty();
     private final List<String> targets = new ArrayList<>();
 
     public SelectiveMoveStep(QueueLedger ledger, MessageRemoval removal, ApplyContext context, long number) {
@@ -49,6 +45,7 @@ public final class SelectiveMoveStep {
         this.removal = removal;
         this.context = context;
         this.number = number;
+        this.moved = new MovedMessages(ledger, removal, context, number);
     }
 
     /** Where the leader must scan, and for how many messages; empty while none may leave. */
@@ -97,7 +94,7 @@ public final class SelectiveMoveStep {
         long most = most(row);
         int tried = 0;
         for (long sequence : command.sequences()) {
-            if (mustWait || !failure.isEmpty()) {
+            if (mustWait || moved.hasFailed()) {
                 break;
             }
             if (skipped.isMeant(sequence)) {
@@ -105,13 +102,7 @@ public final class SelectiveMoveStep {
             }
             tried++;
         }
-        MoveRow counted = newSource
-                .map(row::withSource)
-                .orElse(row)
-                .counted(arrived, left, paidMillis(row) + Moves.costMillis(row, arrived + left))
-                .picking(after(command, selection, skipped, tried - 1));
-        MoveRow after = failure.isEmpty() ? Moves.ended(counted, removal.available()) : counted.failed(failure);
-        Moves.put(ledger.queue(), number, after, context);
+        moved.store(moved.counted(row, paidMillis(row)).picking(after(command, selection, skipped, tried - 1)));
     }
 
     private void attempt(long sequence, MoveRow row, long most, SkippedMessages skipped) {
@@ -123,7 +114,7 @@ public final class SelectiveMoveStep {
             // Somebody has received it since the redrive that this one undoes.
             return;
         }
-        if (canTake && arrived + left < most && !skipped.blocks(group)) {
+        if (canTake && moved.count() < most && !skipped.blocks(group)) {
             move(sequence, row);
         } else if (canTake || removal.isHeldBack(sequence)) {
             skipped.passOver(group);
@@ -136,7 +127,7 @@ public final class SelectiveMoveStep {
     private SelectiveMove after(MoveSelected command, SelectiveMove selection, SkippedMessages skipped, int last) {
         long nowMillis = context.nowMillis();
         SelectivePass pass =
-                skipped.after(arrived + left > 0 ? nowMillis : selection.pass().progressMillis());
+                skipped.after(moved.count() > 0 ? nowMillis : selection.pass().progressMillis());
         if (mustWait) {
             BrowseCursor at =
                     SkippedMessages.before(command, command.sequences().get(last));
@@ -146,7 +137,7 @@ public final class SelectiveMoveStep {
                     selection.scanned() + last,
                     false,
                     targets,
-                    newSource.isPresent() ? pass : pass.waiting(nowMillis + Limits.OUTBOX_CHANNEL_RETRY_MILLIS));
+                    moved.hasNewSource() ? pass : pass.waiting(nowMillis + Limits.OUTBOX_CHANNEL_RETRY_MILLIS));
         }
         SelectiveMove on = new SelectiveMove(
                 selection.filter(), command.next(), selection.scanned() + command.scanned(), false, targets, pass);
@@ -162,24 +153,9 @@ public final class SelectiveMoveStep {
     }
 
     private void move(long sequence, MoveRow row) {
-        Optional<Destination> to = row.destination().or(() -> Moves.source(removal.origin(sequence)));
-        if (to.isEmpty()) {
-            failure = Moves.NO_SOURCE;
-            return;
-        }
-
-        boolean itself = to.get().queue().equals(ledger.queue());
-        if (itself) {
-            failure = Moves.NO_DESTINATION;
-            return;
-        }
-        if (!row.mayReturnTo(to.get().name())) {
-            newSource = Optional.of(to.get().name());
-            mustWait = true;
-            return;
-        }
-        if (Moves.isChannelFull(to.get(), context.tx()) || context.cleanup().isExhausted()) {
-            mustWait = true;
+        Optional<Destination> to = moved.destinationOf(sequence, row);
+        if (to.isEmpty() || context.cleanup().isExhausted()) {
+            mustWait = !moved.hasFailed();
             return;
         }
         Optional<RedriveSource> source = removal.redriven(sequence);
@@ -191,19 +167,7 @@ public final class SelectiveMoveStep {
         if (!targets.contains(to.get().name()) && targets.size() < Limits.PICK_TARGETS_MAX) {
             targets.add(to.get().name());
         }
-        OutboxMessage message = new OutboxMessage.Message(
-                ledger.queue(),
-                ledger.settings().row().name(),
-                to.get().queue(),
-                number,
-                snapshot,
-                true,
-                to.get().name());
-        if (context.deliver(to.get().tablet(), message)) {
-            arrived++;
-        } else {
-            left++;
-        }
+        moved.send(snapshot, to.get(), true);
     }
 
     /** Whether the move undoes another redrive. */

@@ -27,28 +27,4 @@ public record MoveEntry(
         String failure,
         @Proto("picking") Optional<SelectiveMove> selection,
         Optional<Creator> creator,
-        List<String> sources) {
-    /** A task that moves all messages. */
-    public MoveEntry(
-            long number,
-            MoveState state,
-            String destination,
-            int perSecond,
-            long startedMillis,
-            long toMove,
-            long moved,
-            String failure) {
-        this(
-                number,
-                state,
-                destination,
-                perSecond,
-                startedMillis,
-                toMove,
-                moved,
-                failure,
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
-    }
-}
+        List<String> sources) {}
