@@ -52,7 +52,7 @@ public sealed interface ConsumerCommand extends Command {
         }
     }
 
-    /** Changes the target and the filter of a pipe. It keeps its kind: see {@link Pipe#hasKindOf}. */
+    /** Changes the target of a pipe, which keeps its kind. */
     record UpdatePipe(Pipe pipe, boolean replacesSecret) implements ConsumerCommand {
         @Override
         public int formatMin() {

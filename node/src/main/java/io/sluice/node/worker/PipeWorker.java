@@ -12,6 +12,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeOwner;
+import io.sluice.node.model.stream.PipeRoute;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeHealth;
 import io.sluice.node.worker.pipe.PipeLoop;
@@ -63,7 +64,7 @@ final class PipeWorker {
                         pipe.group(),
                         shared.node().value(),
                         shared.sessions().nodeTimeoutMillis());
-        CompletableFuture<LocatedResource> located = pipe.fromQueue()
+        CompletableFuture<LocatedResource> located = pipe.route() instanceof PipeRoute.FromQueue
                 ? services.listedQueue(pipe.account(), pipe.sourceName())
                 : CompletableFuture.completedFuture(inCatalog);
         var unused = located.thenCompose(found -> reportEndedSteps())
@@ -207,7 +208,7 @@ final class PipeWorker {
                 shared.permissions());
         permit = shared.permissions()
                 .map(permissions -> new Permit(() -> permissions.ofPipe(pipe, source), shared.clockNanos()));
-        loop = Optional.of(PipeTarget.of(pipe).open(context, shared));
+        loop = Optional.of(new PipeLoops(context, shared).open());
         loop.ifPresent(PipeLoop::start);
     }
 }

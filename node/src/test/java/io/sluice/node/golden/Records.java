@@ -10,6 +10,8 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.Rate;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.state.Keys;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -102,6 +104,9 @@ final class Records {
     private Object named(Class<?> type) {
         if (type.equals(ResourceKind.class)) { // so that a new kind changes no recorded sample
             return randomValues.one(List.of(ResourceKind.QUEUE));
+        }
+        if (type.equals(PipeRoute.class)) { // nor does a new target; PipeCodecTest has them all
+            return new PipeRoute.FromQueue(of(ResourceId.class), randomValues.text(), of(PipeTarget.Handler.class));
         }
         if (type.isEnum()) {
             return randomValues.one(Arrays.asList(type.getEnumConstants()));

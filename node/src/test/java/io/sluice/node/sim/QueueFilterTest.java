@@ -19,7 +19,6 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,22 +138,7 @@ final class QueueFilterTest {
     /** Logs a copy of the only pipe, as a node does that has not seen that one yet. */
     private Reply addTwinUnchecked(String name) {
         Pipe one = cluster.pipes().get(0);
-        Pipe twin = new Pipe(
-                one.source(),
-                one.account(),
-                one.sourceName(),
-                name,
-                "",
-                one.filterPolicy(),
-                true,
-                one.handler(),
-                one.secret(),
-                false,
-                "",
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        Pipe twin = Pipe.of(one.account(), name, one.route());
         var create = new ConsumerCommand.CreatePipe(twin, List.of());
         return cluster.await(cluster.router.send(TabletId.CATALOG, create));
     }

@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /** The messages of the log and between nodes. A new command, query or reply needs nothing here. */
 @GenerateCodec
-interface CommandCodec extends QueueValueCodec {
+interface CommandCodec extends QueueValueCodec, PipeCodec {
     MessageCodec<Entry, EntryRecord> entry();
 
     MessageCodec<Entry.Item, ItemRecord> item();

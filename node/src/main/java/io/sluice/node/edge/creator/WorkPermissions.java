@@ -18,7 +18,8 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.browse.MoveEntry;
 import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeLink;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
 import java.time.Instant;
@@ -113,17 +114,15 @@ public final class WorkPermissions {
     /** A dead-letter queue is asked only when a record goes there: see {@link #ofSend}. */
     public CompletableFuture<Optional<String>> ofPipe(Pipe pipe, LocatedResource source) {
         Principal principal = Principal.of(pipe.creator(), pipe.account());
-        if (pipe.fromQueue()) {
-            return pipe.link().filter(PipeLink::pulls).isPresent()
-                    ? refusal(principal, source, SEND)
-                    : refusal(principal, source, RECEIVE, DELETE);
-        }
-        CompletableFuture<Optional<String>> read = pipe.ownsSource() ? NO_REFUSAL : refusal(principal, source, READ);
-        return pipe.queueName().isEmpty()
-                ? read
-                : either(
-                        read,
-                        ofSend(principal, new ResourceName(ResourceKind.QUEUE, pipe.account(), pipe.queueName())));
+        CompletableFuture<Optional<String>> ofSource = switch (pipe.route()) {
+            case PipeRoute.FromStream _ -> pipe.ownsSource() ? NO_REFUSAL : refusal(principal, source, READ);
+            case PipeRoute.FromQueue _ ->
+                pipe.takesMessages() ? refusal(principal, source, RECEIVE, DELETE) : refusal(principal, source, SEND);
+        };
+        return pipe.target() instanceof PipeTarget.Queue queue
+                ? either(
+                        ofSource, ofSend(principal, new ResourceName(ResourceKind.QUEUE, pipe.account(), queue.name())))
+                : ofSource;
     }
 
     /** Of a schedule, or of a pipe's dead letter. */

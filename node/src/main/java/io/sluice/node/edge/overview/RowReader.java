@@ -17,7 +17,7 @@ import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
-import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.edge.stream.group.PipeTargets;
 import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.TopicArns;
@@ -29,8 +29,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeHandler;
-import io.sluice.node.model.stream.PipeOwner;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.topic.DeliveryAttempt;
@@ -256,28 +255,15 @@ final class RowReader {
             if (isFailing(pipe)) {
                 summary.setFailingPipe(pipe.name()).setPipeError(pipe.lastError());
             }
-            ResourceLink.Builder link = toQueue(Row.PIPE_LINK, pipe.queueName())
-                    .setFailing(!pipe.lastError().isEmpty());
-            pipe.handler()
-                    .ifPresent(handler -> link.setKind("handler")
-                            .setName(HandlerSettings.origin(handler.urls().get(0))));
-            pipe.link()
-                    .ifPresent(remote ->
-                            link.setKind("remote").setName((remote.pulls() ? "from " : "") + remote.address()));
-            pipe.owner()
-                    .ifPresent(owner -> link.setKind(
-                                    switch (owner.kind()) {
-                                        case DELIVERY_STREAM -> "firehose";
-                                        case CHANNEL -> "channel";
-                                        default -> "stream queue";
-                                    })
-                            .setName(pipe.name()
-                                    .substring(PipeOwner.prefix(owner.kind()).length())));
-            link(summary, link);
-            pipe.handler()
-                    .map(PipeHandler::deadLetterQueue)
-                    .filter(queue -> !queue.isEmpty())
-                    .ifPresent(queue -> link(summary, toQueue(DEAD_LETTERS, queue)));
+            link(
+                    summary,
+                    PipeTargets.inOverview(pipe)
+                            .setType(Row.PIPE_LINK)
+                            .setFailing(!pipe.lastError().isEmpty()));
+            if (pipe.target() instanceof PipeTarget.Handler handler
+                    && !handler.settings().deadLetterQueue().isEmpty()) {
+                link(summary, toQueue(DEAD_LETTERS, handler.settings().deadLetterQueue()));
+            }
         });
     }
 

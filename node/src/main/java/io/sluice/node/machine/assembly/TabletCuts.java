@@ -237,7 +237,7 @@ public final class TabletCuts {
                 new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
                 new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
             get(catalog(), StreamTables.PIPES, key)
-                    .filter(pipe -> pipe.leavesCluster() && !pipe.paused())
+                    .filter(pipe -> pipe.target().leavesCluster() && !pipe.paused())
                     .ifPresent(pipe -> catalog()
                             .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, Pipe.RESTORED))));
         }

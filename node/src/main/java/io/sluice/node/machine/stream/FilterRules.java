@@ -32,8 +32,7 @@ public final class FilterRules {
             return Optional.of(create.pipe());
         }
         if (command instanceof ConsumerCommand.UpdatePipe update) {
-            return Optional.of(update.pipe())
-                    .filter(pipe -> !pipe.filterPolicy().isEmpty());
+            return Optional.of(update.pipe()).filter(Pipe::hasFilter);
         }
         if (command instanceof ConsumerCommand.PausePipe pause && !pause.paused()) {
             return pipes.stream()

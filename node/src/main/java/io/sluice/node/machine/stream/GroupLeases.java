@@ -11,6 +11,7 @@ import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
@@ -190,7 +191,8 @@ final class GroupLeases {
     }
 
     private boolean callsHandler() {
-        return pipe().flatMap(Pipe::handler).isPresent();
+        return pipe().filter(pipe -> pipe.target() instanceof PipeTarget.Handler)
+                .isPresent();
     }
 
     private Optional<Pipe> pipe() {

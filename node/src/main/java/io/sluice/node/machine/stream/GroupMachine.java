@@ -18,6 +18,7 @@ import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeRoute;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -93,7 +94,7 @@ public final class GroupMachine implements KindRules {
             return limit("cluster", Limits.PIPES_MAX, "pipes");
         }
         Pipe pipe = command.pipe();
-        Reply created = pipe.fromQueue()
+        Reply created = pipe.route() instanceof PipeRoute.FromQueue
                 ? FilterRules.refusal(command, context).orElseGet(() -> createOfQueue(pipe, context))
                 : create(new ConsumerCommand.Create(pipe.source(), pipe.group(), command.positions()), context);
         if (created instanceof Reply.Done) {
@@ -133,7 +134,7 @@ public final class GroupMachine implements KindRules {
         Keys.TextIn key = new Keys.TextIn(wanted.source(), wanted.group());
         if (context.tx()
                 .get(StreamTables.PIPES, key)
-                .filter(pipe -> !pipe.hasKindOf(wanted))
+                .filter(pipe -> !pipe.target().hasKindOf(wanted.target()))
                 .isPresent()) {
             return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, wanted.group());
         }

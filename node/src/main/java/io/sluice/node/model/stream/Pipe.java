@@ -1,6 +1,5 @@
 package io.sluice.node.model.stream;
 
-import io.sluice.codegen.Proto;
 import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
@@ -11,33 +10,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings the records of a stream or the messages of a queue to a queue of the same account or to a handler. Its
- * progress is a consumer group whose members are the nodes. For that group a queue is a stream of one shard.
+ * Brings the records of a stream or the messages of a queue to a target. Its progress is a consumer group whose members
+ * are the nodes. For that group a queue is a stream of one shard.
  *
- * @param queueName the target; empty if there is a handler
- * @param filterPolicy empty for all records
- * @param secret signs the calls of a handler; in base64
  * @param lastError why the last delivery has failed; empty if it has not
- * @param owner the resource that it works for, which has its target
  * @param endedSteps the positions at which nodes were working on it when they ended; the newest few
- * @param link its remote end; the queue that {@code source} names is then the target of a pull
  * @param creator who has set it up or taken it over; absent in development mode, and before {@link Format#CREATORS}
  */
 public record Pipe(
-        @Proto("stream") ResourceId source,
         String account,
-        @Proto("stream_name") String sourceName,
         String name,
-        String queueName,
-        String filterPolicy,
-        boolean fromQueue,
-        Optional<PipeHandler> handler,
-        String secret,
+        PipeRoute route,
         boolean paused,
         String lastError,
-        Optional<PipeOwner> owner,
         List<Long> endedSteps,
-        Optional<PipeLink> link,
         Optional<Creator> creator) {
 
     /** No group of users has such a name. */
@@ -60,177 +46,102 @@ public record Pipe(
         endedSteps = List.copyOf(endedSteps);
     }
 
-    /** A pipe from a stream to a queue. */
-    public Pipe(
-            ResourceId stream, String account, String streamName, String name, String queueName, String filterPolicy) {
-        this(
-                stream,
-                account,
-                streamName,
-                name,
-                queueName,
-                filterPolicy,
-                false,
-                Optional.empty(),
-                "",
-                false,
-                "",
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+    /** A new pipe that runs, and has no creator. */
+    public static Pipe of(String account, String name, PipeRoute route) {
+        return new Pipe(account, name, route, false, "", List.of(), Optional.empty());
     }
 
     /** The pipe of a new resource. {@code id} is what its ARN ends with, and {@code name} what its creator calls it. */
     public static Pipe of(ResourceName id, String name, ResourceId stream, String streamName) {
-        return new Pipe(
-                stream,
-                id.account(),
-                streamName,
-                PipeOwner.prefix(id.kind()) + name,
-                "",
-                "",
-                false,
-                Optional.empty(),
-                "",
-                false,
-                "",
-                Optional.of(new PipeOwner(id.kind(), id.name(), 1)),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        var route = new PipeRoute.FromStream(stream, streamName, new PipeOwner(id.kind(), id.name(), 1));
+        return of(id.account(), PipeOwner.prefix(id.kind()) + name, route);
+    }
+
+    public ResourceId source() {
+        return route.source();
+    }
+
+    public String sourceName() {
+        return route.sourceName();
+    }
+
+    public PipeTarget target() {
+        return route.target();
+    }
+
+    /** The resource that it works for. */
+    public Optional<PipeOwner> owner() {
+        return target() instanceof PipeOwner owner ? Optional.of(owner) : Optional.empty();
     }
 
     public Optional<ResourceName> ownerName() {
-        return owner.map(resource -> new ResourceName(resource.kind(), account, resource.id()));
+        return owner().map(resource -> new ResourceName(resource.kind(), account, resource.id()));
     }
 
     public boolean isOf(ResourceKind kind) {
-        return owner.filter(resource -> resource.kind() == kind).isPresent();
+        return owner().filter(resource -> resource.kind() == kind).isPresent();
     }
 
     /** Whether it reads the direct puts of a delivery stream. That stream is named like the pipe. */
     public boolean ownsSource() {
-        return owner.isPresent() && sourceName.equals(name);
-    }
-
-    /** Whether it calls a handler, a bucket, an HTTP endpoint or a remote queue. */
-    public boolean leavesCluster() {
-        return handler.isPresent()
-                || link.isPresent()
-                || isOf(ResourceKind.DELIVERY_STREAM)
-                || isOf(ResourceKind.CHANNEL);
+        return owner().isPresent() && sourceName().equals(name);
     }
 
     /** Whether it brings records or their references to a queue, which keeps a {@link Cursor} for each shard. */
     public boolean fillsQueue() {
-        return !fromQueue && !leavesCluster();
-    }
-
-    /** Whether both have a handler, both a queue, both pull or both push. */
-    public boolean hasKindOf(Pipe other) {
-        return handler.isPresent() == other.handler.isPresent()
-                && link.map(PipeLink::pulls).equals(other.link.map(PipeLink::pulls));
+        return route instanceof PipeRoute.FromStream && !target().leavesCluster();
     }
 
     /** Another pipe that takes messages from the same queue, if either has a filter, which deletes the other's. */
     public Optional<Pipe> rivalAmong(List<Pipe> pipes) {
         return pipes.stream()
-                .filter(other -> other.source.equals(source) && !other.name.equals(name))
+                .filter(other -> other.source().equals(source()) && !other.name.equals(name))
                 .filter(other -> takesMessages() && other.takesMessages())
-                .filter(other -> !filterPolicy.isEmpty() || !other.filterPolicy.isEmpty())
+                .filter(other -> hasFilter() || other.hasFilter())
                 .findFirst();
     }
 
-    private boolean takesMessages() {
-        return fromQueue && !link.map(PipeLink::pulls).orElse(false);
+    public boolean hasFilter() {
+        return !target().filterPolicy().isEmpty();
+    }
+
+    /** Whether it receives from its queue, and deletes there. */
+    public boolean takesMessages() {
+        return route instanceof PipeRoute.FromQueue && !(target() instanceof PipeLink link && link.pulls());
     }
 
     /** The format that its settings need. */
     public int formatMin() {
-        return Creator.formatMin(creator);
+        return Math.max(Creator.formatMin(creator), target().formatMin());
     }
 
+    /** For the pipe of a resource. */
     public Pipe withVersion(long version) {
-        return new Pipe(
-                source,
-                account,
-                sourceName,
-                name,
-                queueName,
-                filterPolicy,
-                fromQueue,
-                handler,
-                secret,
-                paused,
-                lastError,
-                owner.map(resource -> new PipeOwner(resource.kind(), resource.id(), version)),
-                endedSteps,
-                link,
-                creator);
+        PipeOwner before = owner().orElseThrow();
+        return withTarget(new PipeOwner(before.kind(), before.id(), version));
     }
 
     public ResourceName sourceResource() {
-        return new ResourceName(fromQueue ? ResourceKind.QUEUE : ResourceKind.STREAM, account, sourceName);
+        return new ResourceName(route.sourceKind(), account, sourceName());
     }
 
     public Pipe withState(boolean isPaused, String error) {
-        return new Pipe(
-                source,
-                account,
-                sourceName,
-                name,
-                queueName,
-                filterPolicy,
-                fromQueue,
-                handler,
-                secret,
-                isPaused,
-                error,
-                owner,
-                endedSteps,
-                link,
-                creator);
+        return new Pipe(account, name, route, isPaused, error, endedSteps, creator);
     }
 
-    /** This pipe with the target, the filter and the creator of another, and perhaps its secret. */
+    /** This pipe with the target and the creator of another of its kind, and perhaps its secret. */
     public Pipe withSettingsOf(Pipe other, boolean withSecret) {
-        return new Pipe(
-                source,
-                account,
-                sourceName,
-                name,
-                other.queueName,
-                other.filterPolicy,
-                fromQueue,
-                other.handler,
-                withSecret ? other.secret : secret,
-                paused,
-                lastError,
-                owner,
-                endedSteps,
-                other.link,
-                other.creator.or(() -> creator));
+        return withTarget(withSecret ? other.target() : other.target().withSecretOf(target()))
+                .takenOverBy(other.creator);
+    }
+
+    private Pipe withTarget(PipeTarget target) {
+        return new Pipe(account, name, route.withTarget(target), paused, lastError, endedSteps, creator);
     }
 
     /** This pipe on behalf of somebody else, if anybody is given. */
     public Pipe takenOverBy(Optional<Creator> other) {
-        return new Pipe(
-                source,
-                account,
-                sourceName,
-                name,
-                queueName,
-                filterPolicy,
-                fromQueue,
-                handler,
-                secret,
-                paused,
-                lastError,
-                owner,
-                endedSteps,
-                link,
-                other.or(() -> creator));
+        return new Pipe(account, name, route, paused, lastError, endedSteps, other.or(() -> creator));
     }
 
     /** Whether the two differ at most in their pause, their last error and their ended steps. */
@@ -266,22 +177,7 @@ public record Pipe(
     }
 
     private Pipe withEndedSteps(List<Long> steps) {
-        return new Pipe(
-                source,
-                account,
-                sourceName,
-                name,
-                queueName,
-                filterPolicy,
-                fromQueue,
-                handler,
-                secret,
-                paused,
-                lastError,
-                owner,
-                steps,
-                link,
-                creator);
+        return new Pipe(account, name, route, paused, lastError, steps, creator);
     }
 
     public String group() {

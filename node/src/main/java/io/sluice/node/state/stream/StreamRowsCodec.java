@@ -2,7 +2,7 @@ package io.sluice.node.state.stream;
 
 import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
-import io.sluice.node.command.codec.ValueCodec;
+import io.sluice.node.command.codec.PipeCodec;
 import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.Pipe;
@@ -29,7 +29,7 @@ import io.sluice.record.v1.TieredShardRowRecord;
 
 /** The messages that the rows of streams are stored as. */
 @GenerateCodec
-interface StreamRowsCodec extends ValueCodec {
+interface StreamRowsCodec extends PipeCodec {
     MessageCodec<StreamDefinition, StreamDefinitionRecord> streamDefinition();
 
     MessageCodec<ShardPlacement, ShardPlacementRecord> shardPlacement();

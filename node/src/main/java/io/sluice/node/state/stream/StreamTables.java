@@ -82,7 +82,8 @@ public final class StreamTables {
     public static final Table<Keys.TextIn, Pipe> PIPES = new Table<>(
             TableId.PIPES,
             Keys.TEXT_IN,
-            ProtobufRowCodec.of(CODEC.pipe(), row -> 512 + row.filterPolicy().length()));
+            ProtobufRowCodec.of(
+                    CODEC.pipe(), row -> 512 + row.target().filterPolicy().length()));
 
     /** By stream and index; on the shard's tablet, as long as it has blocks. */
     public static final Table<Keys.InResource, TieredShardRow> TIERED =

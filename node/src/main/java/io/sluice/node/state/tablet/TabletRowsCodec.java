@@ -2,6 +2,7 @@ package io.sluice.node.state.tablet;
 
 import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
+import io.sluice.node.command.codec.PipeCodec;
 import io.sluice.node.command.codec.QueueValueCodec;
 import io.sluice.record.v1.AppliedRecord;
 import io.sluice.record.v1.ExecutedRequestsRecord;
@@ -13,7 +14,7 @@ import io.sluice.record.v1.RepliesRecord;
 
 /** The messages that the rows of every tablet are stored as. */
 @GenerateCodec
-interface TabletRowsCodec extends QueueValueCodec {
+interface TabletRowsCodec extends QueueValueCodec, PipeCodec {
     MessageCodec<OutboxChannelRow, LaneRecord> outboxChannel();
 
     MessageCodec<OutboxRow, ParcelRecord> outbox();

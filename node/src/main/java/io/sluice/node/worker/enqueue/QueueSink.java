@@ -32,6 +32,7 @@ public final class QueueSink implements Sink<ShardRecord> {
 
     private final GroupServices services;
     private final Pipe pipe;
+    private final String queueName;
     private final PipeContext context;
     private final RecordFilter filter;
     private final Executor serial;
@@ -40,7 +41,8 @@ public final class QueueSink implements Sink<ShardRecord> {
     /** While the queue fails, one page a second is read for it. */
     private OptionalLong failedNanos = OptionalLong.empty();
 
-    public QueueSink(PipeContext context) {
+    public QueueSink(PipeContext context, String queueName) {
+        this.queueName = queueName;
         this.context = context;
         this.services = context.services();
         this.pipe = context.pipe();
@@ -60,7 +62,7 @@ public final class QueueSink implements Sink<ShardRecord> {
     public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
         Pipe.Cursor cursor =
                 context.shards().cursorOf(SequenceNumber.of(records.get(0)).shard());
-        CompletableFuture<LocatedResource> found = services.listedQueue(pipe.account(), pipe.queueName());
+        CompletableFuture<LocatedResource> found = services.listedQueue(pipe.account(), queueName);
         CompletableFuture<LocatedResource> target =
                 failedNanos.isPresent() ? found.thenCompose(services::withRoom) : found;
         delivering++;
@@ -77,7 +79,7 @@ public final class QueueSink implements Sink<ShardRecord> {
     private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, List<ShardRecord> records) {
         int format = services.queues().format(queue.tablet());
         RecordMessages messages = new RecordMessages(
-                pipe.sourceResource(), pipe.queueName(), services.parts().cipher(), format >= Format.RECORDS_IN_PARTS);
+                pipe.sourceResource(), queueName, services.parts().cipher(), format >= Format.RECORDS_IN_PARTS);
 
         long position = RunningSteps.position(
                 cursor.shard(), SequenceNumber.of(records.get(0)).number());

@@ -22,8 +22,9 @@ public record RecordFilter(Optional<FilterPolicy> policy) {
     private static final Pattern MEANT_AS_JSON = Pattern.compile("[\\uFEFF\\s\\[]*+\\{");
 
     public static RecordFilter of(Pipe pipe) {
-        return new RecordFilter(
-                Optional.of(pipe.filterPolicy()).filter(text -> !text.isEmpty()).map(FilterPolicy::parseForPipe));
+        return new RecordFilter(Optional.of(pipe.target().filterPolicy())
+                .filter(text -> !text.isEmpty())
+                .map(FilterPolicy::parseForPipe));
     }
 
     /** For a record that is not unpacked. */

@@ -43,6 +43,8 @@ import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.PipeLink;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.topic.DeliveryProgress;
@@ -166,8 +168,7 @@ final class TabletCutsTest {
     void aPipeLosesNothingAndIsNotAheadOfItsShard() {
         ResourceId stream = createStream();
         long group = catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().version();
-        catalog.apply(new ConsumerCommand.CreatePipe(
-                new Pipe(stream, "0", "s", "p", "q", ""), List.of(new ShardPosition(1, 2))));
+        catalog.apply(new ConsumerCommand.CreatePipe(toAQueue(stream), List.of(new ShardPosition(1, 2))));
         long cursor = new Pipe.Cursor(group, 1).number();
 
         cuts.completeDelivery(RECEIVER, deliver(stream, 1, cursor));
@@ -186,7 +187,7 @@ final class TabletCutsTest {
     @Test
     void aPipeThatWasResetLosesNothingEither() {
         ResourceId stream = createStream();
-        catalog.apply(new ConsumerCommand.CreatePipe(new Pipe(stream, "0", "s", "p", "q", ""), List.of()));
+        catalog.apply(new ConsumerCommand.CreatePipe(toAQueue(stream), List.of()));
         long cursorId =
                 catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().version();
         catalog.apply(new ConsumerCommand.Reset(stream, "pipe:p", List.of(new ShardPosition(1, 2))));
@@ -201,7 +202,7 @@ final class TabletCutsTest {
     @Test
     void handlersArePausedAndPipesToQueuesAreNot() {
         ResourceId stream = createStream();
-        catalog.apply(new ConsumerCommand.CreatePipe(new Pipe(stream, "0", "s", "p", "q", ""), List.of()));
+        catalog.apply(new ConsumerCommand.CreatePipe(toAQueue(stream), List.of()));
         catalog.apply(new ConsumerCommand.CreatePipe(handlerOfTheQueue(), List.of()));
 
         refound();
@@ -213,23 +214,7 @@ final class TabletCutsTest {
 
     @Test
     void aLinkIsPaused() {
-        var link = Optional.of(new PipeLink("aws", "q", true, 0));
-        var pipe = new Pipe(
-                QUEUE,
-                "0",
-                "q",
-                "l",
-                "",
-                "",
-                true,
-                Optional.empty(),
-                "",
-                false,
-                "",
-                Optional.empty(),
-                List.of(),
-                link,
-                Optional.empty());
+        var pipe = Pipe.of("0", "l", new PipeRoute.FromQueue(QUEUE, "q", new PipeLink("aws", "q", true, 0)));
         catalog.apply(new ConsumerCommand.CreatePipe(pipe, List.of()));
 
         refound();
@@ -267,24 +252,13 @@ final class TabletCutsTest {
         assertThat(pipes()).isEmpty();
     }
 
+    private static Pipe toAQueue(ResourceId stream) {
+        return Pipe.of("0", "p", new PipeRoute.FromStream(stream, "s", new PipeTarget.Queue("q", "")));
+    }
+
     private static Pipe handlerOfTheQueue() {
         var handler = new PipeHandler(List.of("http://handler"), "", "", 0, 0, 0, 0, 0, "");
-        return new Pipe(
-                QUEUE,
-                "0",
-                "q",
-                "h",
-                "",
-                "",
-                true,
-                Optional.of(handler),
-                "",
-                false,
-                "",
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        return Pipe.of("0", "h", new PipeRoute.FromQueue(QUEUE, "q", new PipeTarget.Handler(handler, "", "")));
     }
 
     private List<Pipe> pipes() {

@@ -12,6 +12,8 @@ import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.List;
@@ -20,7 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who can change the reason of a pause that a restore has made. Format 15 has such pauses too. */
 final class RestoredPipeTest {
-    private static final Pipe PIPE = new Pipe(new ResourceId(1), "0", "s", "p", "q", "").withState(true, Pipe.RESTORED);
+    private static final Pipe PIPE = Pipe.of(
+                    "0", "p", new PipeRoute.FromStream(new ResourceId(1), "s", new PipeTarget.Queue("q", "")))
+            .withState(true, Pipe.RESTORED);
     private static final Keys.TextIn KEY = new Keys.TextIn(PIPE.source(), PIPE.group());
 
     @ParameterizedTest

@@ -6,6 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,7 +16,8 @@ import org.junit.jupiter.api.Test;
 final class PipeHealthTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final AtomicLong seconds = new AtomicLong(1);
-    private final Pipe pipe = new Pipe(new ResourceId(1), "0", "s", "p", "q", "");
+    private final Pipe pipe =
+            Pipe.of("0", "p", new PipeRoute.FromStream(new ResourceId(1), "s", new PipeTarget.Queue("q", "")));
     private final PipeHealth health =
             new PipeHealth(pipe, registry, registry.counter("failures"), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -14,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class StepFileTest {
-    private final Pipe pipe = new Pipe(new ResourceId(1), "0", "s", "p", "q", "");
+    private final Pipe pipe =
+            Pipe.of("0", "p", new PipeRoute.FromStream(new ResourceId(1), "s", new PipeTarget.Queue("q", "")));
     private final List<Runnable> writes = new ArrayList<>();
 
     @Test

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeRoute;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The meters of consumer groups and pipes on this node. */
@@ -42,7 +43,7 @@ public record GroupMeters(
                 "account",
                 pipe.account(),
                 "kind",
-                pipe.fromQueue() ? "queue" : "stream",
+                pipe.route() instanceof PipeRoute.FromQueue ? "queue" : "stream",
                 "source",
                 pipe.sourceName(),
                 "pipe",

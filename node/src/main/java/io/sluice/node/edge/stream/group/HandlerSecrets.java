@@ -1,10 +1,8 @@
 package io.sluice.node.edge.stream.group;
 
-import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.keys.UrlSecrets;
-import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeHandler;
+import io.sluice.node.model.stream.PipeTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,20 +14,18 @@ import java.util.Optional;
  */
 public record HandlerSecrets(List<String> urls, String signingKey) {
     /** Empty if one was sealed under another file. */
-    public static Optional<HandlerSecrets> of(Pipe pipe, SecretSeal seal) {
-        StoredSecrets secrets = new StoredSecrets(seal, pipe.account());
-        List<String> stored = storedUrls(pipe);
+    public static Optional<HandlerSecrets> of(PipeTarget.Handler handler, StoredSecrets secrets) {
+        List<String> stored = handler.settings().urls();
         List<String> urls =
                 stored.stream().flatMap(url -> secrets.openUrl(url).stream()).toList();
-        return secrets.open(pipe.secret())
+        return secrets.open(handler.secret())
                 .filter(any -> urls.size() == stored.size())
                 .map(key -> new HandlerSecrets(urls, key));
     }
 
     /** Replaces each URL that a caller has sent back as it was listed by the one that it stands for. */
-    static List<String> unmasked(List<String> given, Pipe before, SecretSeal seal) {
-        List<String> left = new ArrayList<>(storedUrls(before));
-        StoredSecrets secrets = new StoredSecrets(seal, before.account());
+    public static List<String> unmasked(List<String> given, PipeTarget.Handler before, StoredSecrets secrets) {
+        List<String> left = new ArrayList<>(before.settings().urls());
         List<String> urls = new ArrayList<>();
         for (String url : given) {
             Optional<String> stored = left.stream()
@@ -41,10 +37,6 @@ public record HandlerSecrets(List<String> urls, String signingKey) {
                     .orElse(url));
         }
         return urls;
-    }
-
-    private static List<String> storedUrls(Pipe pipe) {
-        return pipe.handler().map(PipeHandler::urls).orElse(List.of());
     }
 
     @Override

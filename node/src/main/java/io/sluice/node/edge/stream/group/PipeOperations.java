@@ -18,9 +18,6 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.creator.Creators;
-import io.sluice.node.edge.filter.FilterPolicy;
-import io.sluice.node.edge.filter.InvalidFilterException;
-import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -30,24 +27,16 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.PipeOwner;
+import io.sluice.node.model.stream.PipeRoute;
+import io.sluice.node.model.stream.PipeTarget;
 import io.sluice.node.model.stream.ShardPosition;
-import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Creates, changes, lists and deletes pipes. */
 record PipeOperations(GroupServices services, HandlerAccess shared, PipeResources resources) {
-    private static final int FILTER_BYTES_MAX = 4_096;
-    private static final int SECRET_BYTES = 32;
-    private static final Pattern SECRET =
-            Pattern.compile("whsec_((?:[A-Za-z0-9+/]{4}){8,21}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)");
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
     private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
@@ -90,21 +79,15 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                             pipe.source().equals(source.id()) && pipe.name().equals(given.getPipeName()))
                     .findFirst();
             Pipe wanted = stored(
-                    call, source, before.map(pipe -> unmasked(given, pipe)).orElse(given));
+                    call,
+                    source,
+                    before.map(pipe -> targets().unmasked(given, pipe)).orElse(given));
+            PipeTarget target = wanted.target();
             boolean keepsSecret = given.getSigningSecret().isEmpty()
-                    || before.map(Pipe::secret).equals(Optional.of(wanted.secret()));
+                    || before.filter(pipe -> target.withSecretOf(pipe.target()).equals(target))
+                            .isPresent();
             return new ConsumerCommand.UpdatePipe(wanted, !keepsSecret);
         });
-    }
-
-    private StreamPipe unmasked(StreamPipe given, Pipe before) {
-        if (!given.hasHandler()) {
-            return given;
-        }
-        List<String> urls = HandlerSecrets.unmasked(given.getHandler().getUrlsList(), before, shared.seal());
-        return given.toBuilder()
-                .setHandler(given.getHandler().toBuilder().clearUrls().addAllUrls(urls))
-                .build();
     }
 
     CompletableFuture<SetPipePausedResponse> setPaused(ApiCall call, SetPipePausedRequest request) {
@@ -155,34 +138,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     /** Throws unless the pipe is valid for a source of this name. */
     void check(ResourceName source, StreamPipe pipe) {
         GroupServices.checked("pipeName", pipe.getPipeName());
-        boolean ofQueue = source.kind() == ResourceKind.QUEUE;
-        if (pipe.hasLink()) {
-            StreamErrors.require(
-                    ofQueue
-                            && !pipe.hasHandler()
-                            && (pipe.getQueueName() + pipe.getFilterPolicy() + pipe.getSigningSecret()).isEmpty(),
-                    "A link joins a queue with a remote one, and has no handler, filter or secret.");
-            shared.links()
-                    .requireRemote(
-                            source.account(),
-                            PipeLinks.stored(pipe, source).orElseThrow().remote());
-            return;
-        }
-        StreamErrors.require(pipe.hasHandler() || !ofQueue, "The pipe of a queue needs a handler or a link.");
-        StreamErrors.require(
-                !pipe.hasHandler() || pipe.getQueueName().isEmpty(), "A pipe has a queue or a handler, not both.");
-        StreamErrors.require(
-                pipe.getFilterPolicyBytes().size() <= FILTER_BYTES_MAX,
-                "The filter of a pipe has at most " + FILTER_BYTES_MAX + " bytes.");
-        try {
-            if (!pipe.getFilterPolicy().isEmpty()) {
-                FilterPolicy.parseForPipe(pipe.getFilterPolicy());
-            }
-        } catch (InvalidFilterException invalid) {
-            throw StreamErrors.invalid(String.valueOf(invalid.getMessage()));
-        }
-        var unused = secret(pipe);
-        handler(pipe).ifPresent(handler -> new HandlerSettings(handler, source).check(shared.allowedUrl()));
+        targets().check(source, pipe);
     }
 
     /** The call's action is asked for in the service of the source: {@code kinesis:} or {@code sqs:}. */
@@ -196,7 +152,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
 
     /** Finds the source, if the pipe is valid and the caller may do all that the pipe will. */
     private CompletableFuture<LocatedResource> permitted(ApiCall call, String stream, String queue, StreamPipe pipe) {
-        if (pipe.hasHandler() || pipe.hasLink()) {
+        if (PipeTargets.leavesCluster(pipe)) {
             shared.requireHandlerPermission(call);
         }
         check(
@@ -214,15 +170,8 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                                     .thenCompose(may -> services.queue(call, DELETE, queue))
                             : services.queue(call, queue);
                 });
-        return permitted.thenCompose(source -> checkOtherEnd(call, source, pipe).thenApply(may -> source));
-    }
-
-    private CompletableFuture<?> checkOtherEnd(ApiCall call, LocatedResource source, StreamPipe pipe) {
-        if (pipe.hasLink()) {
-            return shared.links().probe(PipeLinks.stored(pipe, source.name()).orElseThrow(), source);
-        }
-        String target = pipe.hasHandler() ? pipe.getHandler().getDeadLetterQueue() : pipe.getQueueName();
-        return pipe.hasHandler() && target.isEmpty() ? CompletableFuture.allOf() : services.queue(call, target);
+        return permitted.thenCompose(
+                source -> targets().probe(call, source, pipe).thenApply(may -> source));
     }
 
     private CompletableFuture<Reply> change(
@@ -260,86 +209,29 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     }
 
     private Pipe stored(ApiCall call, LocatedResource source, StreamPipe given) {
-        StoredSecrets secrets = new StoredSecrets(shared.seal(), source.name().account());
+        ResourceName name = source.name();
         int format = services.routing().format(TabletId.CATALOG);
-
-        return new Pipe(
-                source.id(),
-                source.name().account(),
-                source.name().name(),
-                given.getPipeName(),
-                given.getQueueName(),
-                given.getFilterPolicy(),
-                source.name().kind() == ResourceKind.QUEUE,
-                handler(given)
-                        .map(handler -> handler.withUrls(handler.urls().stream()
-                                .map(url -> secrets.storeUrl(url, format))
-                                .toList())),
-                secrets.store(Base64.getEncoder().encodeToString(secret(given)), format),
-                given.getPaused(),
-                "",
-                Optional.empty(),
-                List.of(),
-                PipeLinks.stored(given, source.name()),
-                Creators.of(call, format));
-    }
-
-    /** The given key, or a random one. The sizes are those of Standard Webhooks. */
-    private static byte[] secret(StreamPipe pipe) {
-        String given = pipe.getSigningSecret();
-        if (given.isEmpty() || !pipe.hasHandler()) {
-            byte[] secret = new byte[pipe.hasHandler() ? SECRET_BYTES : 0];
-            RANDOM.nextBytes(secret);
-            return secret;
-        }
-        Matcher parts = SECRET.matcher(given);
-        StreamErrors.require(parts.matches(), "A signing secret is whsec_, followed by 24 to 64 bytes in base64.");
-        return Base64.getDecoder().decode(parts.group(1));
-    }
-
-    private static Optional<PipeHandler> handler(StreamPipe pipe) {
-        return Optional.of(pipe.getHandler())
-                .filter(given -> pipe.hasHandler())
-                .map(given -> new PipeHandler(
-                        given.getUrlsList(),
-                        given.getFormat(),
-                        given.getContentType(),
-                        given.getBatchSize(),
-                        given.getWindowSeconds(),
-                        given.getConcurrency(),
-                        given.getTimeoutSeconds(),
-                        given.getMaxAttempts(),
-                        given.getDeadLetterQueue()));
+        PipeTarget target = targets().stored(name, given, format);
+        // The check of the pipe has refused a target that its source cannot have.
+        PipeRoute route = name.kind() == ResourceKind.QUEUE
+                ? new PipeRoute.FromQueue(source.id(), name.name(), (PipeTarget.OfQueue) target)
+                : new PipeRoute.FromStream(source.id(), name.name(), (PipeTarget.OfStream) target);
+        return Pipe.of(name.account(), given.getPipeName(), route)
+                .withState(given.getPaused(), "")
+                .takenOverBy(Creators.of(call, format));
     }
 
     private StreamPipe shown(Pipe pipe, boolean withSecrets) {
-        Optional<HandlerSecrets> secrets = withSecrets
-                ? Optional.of(HandlerSecrets.of(pipe, shared.seal()).orElseThrow(StoredSecrets::unreadable))
-                : Optional.empty();
-        StreamPipe.Builder shown = StreamPipe.newBuilder()
+        return targets()
+                .shown(pipe, withSecrets)
                 .setPipeName(pipe.name())
-                .setQueueName(pipe.queueName())
-                .setFilterPolicy(pipe.filterPolicy())
                 .setPaused(pipe.paused())
                 .setLastError(pipe.lastError())
-                .setCreator(Creators.arn(pipe.creator()));
-        pipe.handler()
-                .ifPresent(handler -> shown.setSigningSecret(secrets.map(opened -> "whsec_" + opened.signingKey())
-                                .orElse(""))
-                        .getHandlerBuilder()
-                        .addAllUrls(secrets.map(HandlerSecrets::urls)
-                                .orElseGet(() -> handler.urls().stream()
-                                        .map(StoredSecrets::shownUrl)
-                                        .toList()))
-                        .setFormat(handler.format())
-                        .setContentType(handler.contentType())
-                        .setBatchSize(handler.batchSize())
-                        .setWindowSeconds(handler.windowSeconds())
-                        .setConcurrency(handler.concurrency())
-                        .setTimeoutSeconds(handler.timeoutSeconds())
-                        .setMaxAttempts(handler.attemptsMax())
-                        .setDeadLetterQueue(handler.deadLetterQueue()));
-        pipe.link().ifPresent(link -> PipeLinks.show(link, shown));
-        return shown.build();
+                .setCreator(Creators.arn(pipe.creator()))
+                .build();
+    }
+
+    private PipeTargets targets() {
+        return new PipeTargets(services, shared);
     }
 }
