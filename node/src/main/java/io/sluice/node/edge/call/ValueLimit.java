@@ -1,10 +1,6 @@
 package io.sluice.node.edge.call;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.protobuf.WireFormat;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -27,9 +23,6 @@ import java.util.Objects;
 public final class ValueLimit<Q> implements MethodDescriptor.Marshaller<Q> {
     /** Smaller requests, which include full puts, cannot fill the heap and are spared the second pass. */
     private static final int COUNTED_ABOVE_BYTES = Limits.COMMAND_BYTES_MAX;
-
-    /** Protobuf's own limit; its parser refuses what is deeper. */
-    private static final int DEPTH_MAX = 100;
 
     private final PrototypeMarshaller<Q> parser;
 
@@ -72,7 +65,7 @@ public final class ValueLimit<Q> implements MethodDescriptor.Marshaller<Q> {
             }
             byte[] bytes = stream.readAllBytes();
             Q empty = Objects.requireNonNull(parser.getMessagePrototype());
-            if (hasTooManyValues(bytes, ((Message) empty).getDescriptorForType())) {
+            if (ProtobufValues.areTooMany(bytes, ((Message) empty).getDescriptorForType())) {
                 GrpcAdmission.current()
                         .refuse(new ApiError(
                                 ErrorShape.VALIDATION,
@@ -86,38 +79,5 @@ public final class ValueLimit<Q> implements MethodDescriptor.Marshaller<Q> {
                     .withCause(e)
                     .asRuntimeException();
         }
-    }
-
-    public static boolean hasTooManyValues(byte[] bytes, Descriptor type) throws IOException {
-        return count(CodedInputStream.newInstance(bytes), type, 0, 0) > CallMemory.VALUES_MAX;
-    }
-
-    /** Adds the values of one message to those before it, and stops beyond the limit. */
-    private static int count(CodedInputStream in, Descriptor type, int depth, int before) throws IOException {
-        int values = before;
-        for (int tag = in.readTag(); tag != 0 && values <= CallMemory.VALUES_MAX; tag = in.readTag()) {
-            values++;
-            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-            int wireType = WireFormat.getTagWireType(tag);
-            if (field != null && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-                values = countContent(in, field, depth, values);
-            } else if (wireType != WireFormat.WIRETYPE_START_GROUP && wireType != WireFormat.WIRETYPE_END_GROUP) {
-                in.skipField(tag); // not a whole group, whose fields must be counted
-            }
-        }
-        return values;
-    }
-
-    private static int countContent(CodedInputStream in, FieldDescriptor field, int depth, int before)
-            throws IOException {
-        int length = in.readRawVarint32();
-        int outer = in.pushLimit(length);
-        int values = before + (field.isPackable() ? length : 0);
-        if (field.getType() == FieldDescriptor.Type.MESSAGE && depth < DEPTH_MAX) {
-            values = count(in, field.getMessageType(), depth + 1, values);
-        }
-        in.skipRawBytes(in.getBytesUntilLimit());
-        in.popLimit(outer);
-        return values;
     }
 }

@@ -23,6 +23,7 @@ import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.wire.ModelBinder;
 import io.sluice.node.edge.wire.shape.ServiceModel;
@@ -65,7 +66,7 @@ public record ChannelEndpoint(
                 callId,
                 id,
                 named.name(),
-                PipeResources.encode(settings),
+                ResourceSettings.encode(settings),
                 StreamTags.check(request.getTagsMap()));
         return services.routing()
                 .permit(call, id)
@@ -174,7 +175,7 @@ public record ChannelEndpoint(
     }
 
     private static ChannelDescription.Builder stored(OwnedPipe found) {
-        return PipeResources.decode(
+        return ResourceSettings.decode(
                 ChannelDescription.parser(), found.resource().current())
                 .toBuilder();
     }

@@ -24,6 +24,7 @@ import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.edge.stream.shard.PendingDeliveries;
 import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceName;
@@ -53,7 +54,7 @@ record DeliveryStreamLifecycle(
                         call,
                         name,
                         source.toBuilder().addDestinations(destination).build()))
-                .thenCompose(settings -> store(call, name, request, PipeResources.encode(settings)))
+                .thenCompose(settings -> store(call, name, request, ResourceSettings.encode(settings)))
                 .thenApply(done -> CreateDeliveryStreamResponse.newBuilder()
                         .setDeliveryStreamArn(services.routing().arn(name))
                         .build());

@@ -31,6 +31,7 @@ import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.stream.StreamTags;
 import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
@@ -62,7 +63,7 @@ record DeliveryStreams(PipeResources resources, HandlerAccess pipes) {
     }
 
     static DeliveryStreamDescription settings(OwnedPipe found) {
-        return PipeResources.decode(
+        return ResourceSettings.decode(
                 DeliveryStreamDescription.parser(), found.resource().current());
     }
 

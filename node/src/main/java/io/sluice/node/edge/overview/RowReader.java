@@ -18,7 +18,6 @@ import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.stream.group.PipeTargets;
-import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
@@ -182,7 +181,7 @@ final class RowReader {
                                 .map(name -> name.kind() == ResourceKind.QUEUE ? "queue" : "stream")
                                 .orElse(subscriber.protocol()))
                         .setName(target.map(ResourceName::name).orElse(SubscriptionEndpoints.shown(subscriber))));
-        SubscriptionAttributes.deadLetterQueue(subscription)
+        TopicArns.deadLetterQueue(subscription)
                 .filter(queue -> queue.account().equals(topic.name().account()))
                 .ifPresent(queue -> link(summary, toQueue(DEAD_LETTERS, queue.name())));
     }

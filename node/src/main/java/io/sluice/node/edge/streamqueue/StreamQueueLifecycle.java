@@ -33,6 +33,7 @@ import io.sluice.node.edge.stream.PipeCreation;
 import io.sluice.node.edge.stream.StreamTags;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Bytes;
@@ -149,11 +150,11 @@ record StreamQueueLifecycle(GroupServices services, PipeResources resources) {
         settings.getQueueAttributesBuilder()
                 .setVisibilityTimeoutSeconds(
                         given.hasVisibilityTimeoutSeconds() ? given.getVisibilityTimeoutSeconds() : VISIBILITY_SECONDS);
-        return PipeResources.encode(settings.build());
+        return ResourceSettings.encode(settings.build());
     }
 
     static StreamQueueDescription stored(OwnedPipe found) {
-        return PipeResources.decode(
+        return ResourceSettings.decode(
                 StreamQueueDescription.parser(), found.resource().current());
     }
 

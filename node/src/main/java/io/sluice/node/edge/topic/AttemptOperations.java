@@ -91,11 +91,11 @@ record AttemptOperations(TopicRouting routing, PayloadCipher cipher) {
                             Map.of(
                                     SubscriptionVersion.FILTER_POLICY,
                                     request.getFilterPolicy(),
-                                    SubscriptionAttributes.SCOPE,
+                                    SubscriptionVersion.FILTER_SCOPE,
                                     request.getFilterPolicyScope()));
             String policy = checked.getOrDefault(SubscriptionVersion.FILTER_POLICY, "");
             Optional<Field> message =
-                    checked.getOrDefault(SubscriptionAttributes.SCOPE, "").isEmpty()
+                    checked.getOrDefault(SubscriptionVersion.FILTER_SCOPE, "").isEmpty()
                             ? Field.ofAttributes(PublishedAttributes.check(request.getMessageAttributesMap(), ""))
                             : Field.ofBody(request.getMessage());
             return TestFilterPolicyResponse.newBuilder()

@@ -5,7 +5,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
@@ -46,7 +45,7 @@ record SubscriptionTargets(TopicRouting routing) {
     CompletableFuture<?> authorizeRedrive(
             ApiCall call, LocatedResource topic, SubscriptionVersion before, String redrivePolicy) {
         return Futures.each(
-                SubscriptionAttributes.deadLetterQueue(before.with(WrittenPolicies.REDRIVE, redrivePolicy)).stream()
+                TopicArns.deadLetterQueue(before.with(WrittenPolicies.REDRIVE, redrivePolicy)).stream()
                         .toList(),
                 queue -> byPolicy(call, topic.name(), queue).thenCompose(arn -> {
                     Set<String> arns = new TreeSet<>(arn.stream().toList());
@@ -82,6 +81,6 @@ record SubscriptionTargets(TopicRouting routing) {
         Subscriber subscriber = subscription.subscriber();
         return Stream.concat(
                 subscriber.isOutside() ? Stream.empty() : TopicArns.subscribed(subscriber.endpoint()).stream(),
-                SubscriptionAttributes.deadLetterQueue(subscription).stream());
+                TopicArns.deadLetterQueue(subscription).stream());
     }
 }

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 public record SubscriptionVersion(
         long id, Subscriber subscriber, SortedMap<String, String> attributes, long from, long until) {
     public static final String FILTER_POLICY = "FilterPolicy";
+    public static final String FILTER_SCOPE = "FilterPolicyScope";
+    public static final String RAW = "RawMessageDelivery";
 
     /** Stored as two log times with a blank between; the second is the largest long if live messages follow. */
     public static final String REPLAY_POLICY = WrittenPolicies.REPLAY;

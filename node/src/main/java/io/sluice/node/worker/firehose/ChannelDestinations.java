@@ -7,7 +7,7 @@ import io.sluice.api.v1.ChannelDestination;
 import io.sluice.api.v1.ChannelRecords;
 import io.sluice.api.v1.ChannelStorage;
 import io.sluice.node.edge.channel.ChannelDefaults;
-import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.worker.firehose.bucket.Buckets;
@@ -34,7 +34,7 @@ public final class ChannelDestinations {
     private ChannelDestinations() {}
 
     public static Destination compile(PipeResource.Version version, RecordRules rules) {
-        return compile(PipeResources.decode(ChannelDescription.parser(), version), rules);
+        return compile(ResourceSettings.decode(ChannelDescription.parser(), version), rules);
     }
 
     static Destination compile(ChannelDescription channel, RecordRules rules) {

@@ -13,7 +13,7 @@ import io.sluice.node.edge.firehose.EndpointKeys;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.OwnedPipe;
@@ -38,7 +38,7 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
     public Destination compile(OwnedPipe owned, PipeResource.Version version, RecordRules rules) {
         return compile(
                 owned.id(),
-                PipeResources.decode(DeliveryStreamDescription.parser(), version),
+                ResourceSettings.decode(DeliveryStreamDescription.parser(), version),
                 version.version(),
                 rules);
     }

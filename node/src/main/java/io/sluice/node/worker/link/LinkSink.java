@@ -6,7 +6,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.queue.message.CopyTerms;
+import io.sluice.node.edge.queue.message.ReservedAttributes;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
@@ -42,7 +42,7 @@ final class LinkSink implements Sink<Message> {
             Pattern.compile("(?i)limit|throttl|kms|storage").asPredicate();
 
     /** How release 0.4.0 refuses the terms of a copy. */
-    private static final String UNKNOWN_TERMS = "system attribute name '" + CopyTerms.PREFIX;
+    private static final String UNKNOWN_TERMS = "system attribute name '" + ReservedAttributes.PREFIX;
 
     private final MessageCopies copies;
     private final LinkTarget target;

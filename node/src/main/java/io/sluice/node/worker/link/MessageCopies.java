@@ -8,8 +8,7 @@ import com.google.protobuf.ByteString;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
-import io.sluice.node.edge.queue.message.CopyTerms;
-import io.sluice.node.edge.queue.message.ExtensionAttributes;
+import io.sluice.node.edge.queue.message.ReservedAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  */
 record MessageCopies(String source, boolean fifo) {
     /** These have had their effect at the source. */
-    private static final Set<String> SPENT = Set.of(ExtensionAttributes.KEY, "sluice.deliverAt");
+    private static final Set<String> SPENT = Set.of(ReservedAttributes.IDEMPOTENCY_KEY, ReservedAttributes.DELIVER_AT);
 
     private static final String TRACE = "AWSTraceHeader";
 
@@ -42,16 +41,17 @@ record MessageCopies(String source, boolean fifo) {
                 .putAllMessageAttributes(
                         Maps.filterKeys(message.getMessageAttributesMap(), name -> !SPENT.contains(name)));
         if (message.containsAttributes("DeadLetterQueueSourceArn")) {
-            copy.putMessageSystemAttributes(CopyTerms.MILLIS_TO_LIVE, text("0")); // whatever its attributes ask for
+            copy.putMessageSystemAttributes(
+                    ReservedAttributes.MILLIS_TO_LIVE, text("0")); // whatever its attributes ask for
         }
-        Stream.of(TRACE, CopyTerms.PRIORITY, CopyTerms.MILLIS_TO_LIVE)
+        Stream.of(TRACE, ReservedAttributes.PRIORITY, ReservedAttributes.MILLIS_TO_LIVE)
                 .filter(message::containsAttributes)
                 .forEach(name -> copy.putMessageSystemAttributes(name, text(message.getAttributesOrThrow(name))));
         String key = key(message, copy.getMessageAttributesMap());
         return List.of(
                 under(key, copy)
                         .setIdempotencyKey(message.getMessageId())
-                        .putMessageSystemAttributes(CopyTerms.KEY, text(key))
+                        .putMessageSystemAttributes(ReservedAttributes.COPY_KEY, text(key))
                         .build(),
                 under(message.getMessageId(), copy).build(),
                 under(key, copy).build());
@@ -85,7 +85,7 @@ record MessageCopies(String source, boolean fifo) {
         hasher.putInt(part.size()).putBytes(part.asReadOnlyByteBuffer());
     }
 
-    /** For a server that does not know the {@link CopyTerms}. */
+    /** For a server that does not know the {@link ReservedAttributes} of a copy. */
     static SendMessageBatchRequestEntry withoutTerms(SendMessageBatchRequestEntry entry) {
         return entry.toBuilder()
                 .clearMessageSystemAttributes()
@@ -95,9 +95,10 @@ record MessageCopies(String source, boolean fifo) {
 
     /** The message with what is left of its lifetime after a wait. One that has none left expires at its target. */
     static Message after(long millis, Message message) {
-        return Optional.ofNullable(Longs.tryParse(message.getAttributesOrDefault(CopyTerms.MILLIS_TO_LIVE, "")))
+        return Optional.ofNullable(
+                        Longs.tryParse(message.getAttributesOrDefault(ReservedAttributes.MILLIS_TO_LIVE, "")))
                 .map(left -> message.toBuilder()
-                        .putAttributes(CopyTerms.MILLIS_TO_LIVE, Long.toString(Math.max(1, left - millis)))
+                        .putAttributes(ReservedAttributes.MILLIS_TO_LIVE, Long.toString(Math.max(1, left - millis)))
                         .build())
                 .orElse(message);
     }

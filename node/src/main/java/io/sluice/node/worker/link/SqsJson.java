@@ -7,7 +7,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
-import io.sluice.node.edge.queue.message.ExtensionAttributes;
+import io.sluice.node.edge.queue.message.ReservedAttributes;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -71,7 +71,7 @@ final class SqsJson {
         }
         Map<String, MessageAttributeValue> attributes = new TreeMap<>(entry.getMessageAttributesMap());
         if (withKey) {
-            attributes.put(ExtensionAttributes.KEY, MessageCopies.text(entry.getIdempotencyKey()));
+            attributes.put(ReservedAttributes.IDEMPOTENCY_KEY, MessageCopies.text(entry.getIdempotencyKey()));
         }
         attributes.forEach((name, value) ->
                 write(value, json.withObjectProperty("MessageAttributes").putObject(name)));

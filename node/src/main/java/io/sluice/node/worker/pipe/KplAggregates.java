@@ -3,7 +3,7 @@ package io.sluice.node.worker.pipe;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.call.ValueLimit;
+import io.sluice.node.edge.call.ProtobufValues;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.record.v1.KplAggregate;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class KplAggregates {
         byte[] message = data.substring(MAGIC.size(), end).toByteArray();
         try {
             return data.endsWith(ByteString.copyFrom(DIGESTS.ofBody(message)))
-                            && !ValueLimit.hasTooManyValues(message, KplAggregate.getDescriptor())
+                            && !ProtobufValues.areTooMany(message, KplAggregate.getDescriptor())
                     ? Optional.of(KplAggregate.parseFrom(message))
                     : Optional.empty();
         } catch (IOException malformed) {

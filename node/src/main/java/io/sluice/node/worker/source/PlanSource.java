@@ -3,7 +3,7 @@ package io.sluice.node.worker.source;
 import io.sluice.api.v1.ShardRecords;
 import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.read.ReadOperations;
-import io.sluice.node.edge.stream.shard.PendingDeliveries;
+import io.sluice.node.edge.stream.shard.ResourceSettings;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.pipe.Outcome;
@@ -58,7 +58,7 @@ public final class PlanSource implements Source<PlannedBatch> {
     public PlanSource(PipeContext context, Supplier<PlanSink.BatchCounter> counters) {
         this.context = context;
         this.counters = counters;
-        this.flushUntilMillis = PendingDeliveries.flushUntilMillis(context.owned());
+        this.flushUntilMillis = ResourceSettings.flushUntilMillis(context.owned());
         this.delivered = new DeliveredRecords(context);
     }
 

@@ -9,12 +9,12 @@ import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.topic.publish.MessageStructure;
 import io.sluice.node.edge.topic.publish.Publications;
-import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.record.v1.NotificationRecord;
 import io.sluice.record.v1.PayloadRecord;
 import io.sluice.record.v1.StoredRecord;
@@ -138,7 +138,7 @@ final class OpenedMessage implements Fanout.Message {
                         topic.parts().cipher())
                 .getBody();
         boolean oneLine = route.subscription().subscriber().protocol().equals(Subscriber.FIREHOSE)
-                && route.subscription().attribute(SubscriptionAttributes.RAW).isEmpty();
+                && route.subscription().attribute(SubscriptionVersion.RAW).isEmpty();
         return oneLine ? ByteString.copyFromUtf8(JsonObjects.parseValue(body.toStringUtf8()) + "\n") : body;
     }
 

@@ -17,7 +17,7 @@ import io.sluice.node.edge.topic.settings.DeliveryPolicies;
 import io.sluice.node.edge.topic.settings.PhoneNumbers;
 import io.sluice.node.edge.topic.settings.PlatformArn;
 import io.sluice.node.edge.topic.settings.RetryPolicy;
-import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
+import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.JournalBatch;
@@ -171,7 +171,7 @@ final class SubscriptionSender implements Sender {
         // An endpoint that hangs must not hold the message. If the heap runs short, a last attempt is repeated.
 
         SoftReference<Bytes> payload = new SoftReference<>(stored.records());
-        if (SubscriptionAttributes.deadLetterQueue(subscription).isEmpty()) {
+        if (TopicArns.deadLetterQueue(subscription).isEmpty()) {
             payload.clear();
         }
         return answered.thenCompose(answer -> {
@@ -196,7 +196,7 @@ final class SubscriptionSender implements Sender {
                     stored(answer, delivery.kind()));
             Optional<ResourceName> queue =
                     outcome == AttemptOutcome.FAILED && delivery.kind() == DeliveryKind.NOTIFICATION
-                            ? SubscriptionAttributes.deadLetterQueue(subscription)
+                            ? TopicArns.deadLetterQueue(subscription)
                             : Optional.empty();
             return queue.map(name -> deadLetter(name, delivery, payload.get()))
                     .orElse(CompletableFuture.completedFuture(false))

@@ -8,7 +8,6 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.topic.publish.MessageStructure;
-import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.leader.topic.Fanout;
@@ -44,7 +43,7 @@ final class TopicFanout implements Fanout {
         Subscriber subscriber = version.subscriber();
         Optional<ResourceName> resource =
                 subscriber.isOutside() ? Optional.empty() : TopicArns.subscribed(subscriber.endpoint());
-        boolean raw = !version.attribute(SubscriptionAttributes.RAW).isEmpty();
+        boolean raw = !version.attribute(SubscriptionVersion.RAW).isEmpty();
         boolean grouped = !topic.settings().isFifo() || Names.isFifo(subscriber.endpoint());
         boolean signed = !raw
                 && !subscriber.protocol().equals(Subscriber.FIREHOSE)
@@ -67,11 +66,10 @@ final class TopicFanout implements Fanout {
                 .setCertificateUrl(signed && hasOwnLinks ? topic.certificateUrl(version) : "")
                 .setUngrouped(!grouped)
                 .build());
-        routes.add(new Route(
-                routes.size(), version, resource, SubscriptionAttributes.deadLetterQueue(current), suffix, grouped));
+        routes.add(new Route(routes.size(), version, resource, TopicArns.deadLetterQueue(current), suffix, grouped));
         options.add(new OpenedMessage.Options(
                 filter.isEmpty() ? null : FilterPolicy.parse(filter),
-                !version.attribute(SubscriptionAttributes.SCOPE).isEmpty(),
+                !version.attribute(SubscriptionVersion.FILTER_SCOPE).isEmpty(),
                 raw && subscriber.protocol().equals(Subscriber.QUEUE),
                 signed,
                 MessageStructure.keyOf(subscriber.protocol(), subscriber.endpoint())));

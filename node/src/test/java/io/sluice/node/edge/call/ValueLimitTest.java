@@ -43,6 +43,6 @@ final class ValueLimitTest {
     }
 
     private static boolean isRefused(ListValue request) throws IOException {
-        return ValueLimit.hasTooManyValues(request.toByteArray(), ListValue.getDescriptor());
+        return ProtobufValues.areTooMany(request.toByteArray(), ListValue.getDescriptor());
     }
 }

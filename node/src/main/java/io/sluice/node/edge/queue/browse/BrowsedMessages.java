@@ -7,7 +7,7 @@ import io.sluice.api.v1.MessageState;
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.message.DeadLetterDetails;
-import io.sluice.node.edge.queue.message.ExtensionAttributes;
+import io.sluice.node.edge.queue.message.ReservedAttributes;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.LocatedResource;
@@ -73,7 +73,7 @@ final class BrowsedMessages {
         for (AttributeRecord attribute : payload.getAttributesList()) {
             message.putMessageAttributes(attribute.getName(), value(attribute));
         }
-        message.removeMessageAttributes(ExtensionAttributes.KEY);
+        message.removeMessageAttributes(ReservedAttributes.IDEMPOTENCY_KEY);
         one.origin()
                 .filter(origin -> !origin.source().equals(MessageOrigin.NO_QUEUE))
                 .map(origin ->

@@ -66,7 +66,7 @@ final class Batches {
             bytes += bytes(entry.getMessageBody());
             for (Map.Entry<String, MessageAttributeValue> attribute :
                     entry.getMessageAttributesMap().entrySet()) {
-                if (attribute.getKey().equals(ExtensionAttributes.KEY)) {
+                if (attribute.getKey().equals(ReservedAttributes.IDEMPOTENCY_KEY)) {
                     continue;
                 }
                 MessageAttributeValue value = attribute.getValue();

@@ -21,23 +21,11 @@ import java.util.regex.Pattern;
  * The system attributes that a link adds to an entry of a batch. None is stored with the message, and none is part of
  * the content that an idempotency key compares: the rest of a lifetime differs at each attempt.
  */
-public final class CopyTerms {
-    /** What the names begin with. */
-    public static final String PREFIX = "sluice.";
-
-    /** Names the message's source and content. The entry's own idempotency key is then its id at the source. */
-    public static final String KEY = PREFIX + "copyKey";
-
-    /** A receive returns it too, unless it is the default. */
-    public static final String PRIORITY = PREFIX + "priority";
-
-    /** What is left of the lifetime, or 0 for no lifetime. A receive returns it too, if there is one. */
-    public static final String MILLIS_TO_LIVE = PREFIX + "millisToLive";
-
+final class CopyTerms {
     private static final Map<String, Pattern> VALUES = Map.of(
-            KEY, Pattern.compile("[!-~]{1,128}"),
-            PRIORITY, Pattern.compile("[0-9]"),
-            MILLIS_TO_LIVE, Pattern.compile("[0-9]{1,15}"));
+            ReservedAttributes.COPY_KEY, Pattern.compile("[!-~]{1,128}"),
+            ReservedAttributes.PRIORITY, Pattern.compile("[0-9]"),
+            ReservedAttributes.MILLIS_TO_LIVE, Pattern.compile("[0-9]{1,15}"));
 
     private CopyTerms() {}
 
@@ -60,7 +48,8 @@ public final class CopyTerms {
     }
 
     static boolean needsSettings(SendMessageBatchRequestEntry entry) {
-        return entry.containsMessageSystemAttributes(PRIORITY) || entry.containsMessageSystemAttributes(MILLIS_TO_LIVE);
+        return entry.containsMessageSystemAttributes(ReservedAttributes.PRIORITY)
+                || entry.containsMessageSystemAttributes(ReservedAttributes.MILLIS_TO_LIVE);
     }
 
     /** The other system attributes. */
@@ -89,17 +78,17 @@ public final class CopyTerms {
                 plain.groupId(),
                 plain.deduplicationId(),
                 plain.byContent(),
-                text(entry, MILLIS_TO_LIVE)
+                text(entry, ReservedAttributes.MILLIS_TO_LIVE)
                         .map(Long::parseLong)
                         .map(millis -> millis == 0
                                 ? OptionalLong.empty()
                                 : OptionalLong.of(Math.min(millis, target.retentionMillis())))
                         .orElse(plain.ttlMillis()),
                 plain.key()
-                        .map(byId -> text(entry, KEY)
+                        .map(byId -> text(entry, ReservedAttributes.COPY_KEY)
                                 .map(key -> key(key, byId, target))
                                 .orElse(byId)),
-                text(entry, PRIORITY)
+                text(entry, ReservedAttributes.PRIORITY)
                         .map(given -> target.hasPriorities() ? Integer.parseInt(given) : Limits.PRIORITY_DEFAULT)
                         .orElse(plain.priority()));
         return Validated.good(new ValidatedMessage(

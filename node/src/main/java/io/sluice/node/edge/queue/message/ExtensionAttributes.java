@@ -25,13 +25,12 @@ public record ExtensionAttributes(
      * It belongs to one send, and no consumer gets it, also where it is stored. Otherwise a message that is sent again
      * as it was received would count as a repeat.
      */
-    public static final String KEY = "sluice.idempotencyKey";
+    private static final String PREFIX = ReservedAttributes.PREFIX;
 
-    private static final String PREFIX = "sluice.";
     private static final String PRIORITY = PREFIX + "priority";
     private static final String TIME_TO_LIVE = PREFIX + "timeToLive";
-    private static final String DELIVER_AT = PREFIX + "deliverAt";
-    private static final List<String> NAMES = List.of(DELIVER_AT, KEY, PRIORITY, TIME_TO_LIVE);
+    private static final List<String> NAMES =
+            List.of(ReservedAttributes.DELIVER_AT, ReservedAttributes.IDEMPOTENCY_KEY, PRIORITY, TIME_TO_LIVE);
     private static final Set<String> TRACE_CONTEXT = Set.of("traceparent", "tracestate", "baggage");
 
     /** A time in 1973. A smaller number was meant as seconds, and would deliver the message at once. */
@@ -73,9 +72,9 @@ public record ExtensionAttributes(
             }
             return Validated.good(new ExtensionAttributes(
                     number(attributes, PRIORITY),
-                    text(attributes, KEY).orElse(""),
+                    text(attributes, ReservedAttributes.IDEMPOTENCY_KEY).orElse(""),
                     number(attributes, TIME_TO_LIVE),
-                    text(attributes, DELIVER_AT).stream()
+                    text(attributes, ReservedAttributes.DELIVER_AT).stream()
                             .mapToLong(ExtensionAttributes::epochMillis)
                             .findFirst()));
         } catch (ApiFailure invalid) {
@@ -109,8 +108,8 @@ public record ExtensionAttributes(
             millis = 0;
         }
         if (millis < EPOCH_MILLIS_MIN) {
-            throw invalid("The message attribute " + DELIVER_AT + " must be epoch milliseconds, or a time with its"
-                    + " offset such as 2030-01-31T09:00:00Z.");
+            throw invalid("The message attribute " + ReservedAttributes.DELIVER_AT
+                    + " must be epoch milliseconds, or a time with its" + " offset such as 2030-01-31T09:00:00Z.");
         }
         return millis;
     }

@@ -318,7 +318,7 @@ public final class MessageValidator {
     private static List<UserAttribute> withoutKey(List<UserAttribute> attributes, Given given) {
         return given.terms().keyFromAttribute()
                 ? attributes.stream()
-                        .filter(attribute -> !attribute.name().equals(ExtensionAttributes.KEY))
+                        .filter(attribute -> !attribute.name().equals(ReservedAttributes.IDEMPOTENCY_KEY))
                         .toList()
                 : attributes;
     }

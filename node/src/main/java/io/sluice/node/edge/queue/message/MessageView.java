@@ -108,7 +108,7 @@ public final class MessageView {
     private void writeAttributes(List<AttributeRecord> records, Message.Builder message) {
         List<UserAttribute> shown = new ArrayList<>(records.size());
         for (AttributeRecord record : records) {
-            if (filter.wants(record.getName()) && !record.getName().equals(ExtensionAttributes.KEY)) {
+            if (filter.wants(record.getName()) && !record.getName().equals(ReservedAttributes.IDEMPOTENCY_KEY)) {
                 shown.add(Payloads.attribute(record));
                 message.putMessageAttributes(record.getName(), value(record));
             }

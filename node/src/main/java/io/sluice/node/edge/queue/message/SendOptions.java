@@ -78,7 +78,7 @@ record SendOptions(
                 entry.hasTimeToLiveSeconds() ? OptionalInt.of(entry.getTimeToLiveSeconds()) : OptionalInt.empty(),
                 "",
                 false,
-                entry.containsMessageSystemAttributes(CopyTerms.KEY));
+                entry.containsMessageSystemAttributes(ReservedAttributes.COPY_KEY));
     }
 
     /**

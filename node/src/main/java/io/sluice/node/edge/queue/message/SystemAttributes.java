@@ -141,11 +141,11 @@ final class SystemAttributes {
     /** Adds the priority and the rest of the lifetime, if the message has them. A link passes them on. */
     void writeCopyTerms(ReceivedOne received, LongSupplier clockMillis, Message.Builder message) {
         if (copyTerms && received.priority() != Limits.PRIORITY_DEFAULT) {
-            message.putAttributes(CopyTerms.PRIORITY, Integer.toString(received.priority()));
+            message.putAttributes(ReservedAttributes.PRIORITY, Integer.toString(received.priority()));
         }
         if (copyTerms && received.endMillis() != 0) {
             long millis = Math.max(1, received.endMillis() - clockMillis.getAsLong());
-            message.putAttributes(CopyTerms.MILLIS_TO_LIVE, Long.toString(millis));
+            message.putAttributes(ReservedAttributes.MILLIS_TO_LIVE, Long.toString(millis));
         }
     }
 

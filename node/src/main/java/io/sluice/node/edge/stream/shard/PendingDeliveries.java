@@ -1,8 +1,5 @@
 package io.sluice.node.edge.stream.shard;
 
-import com.google.protobuf.Message;
-import io.sluice.api.v1.ChannelDescription;
-import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerQuery;
@@ -23,9 +20,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.LeaseState;
-import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.model.stream.ShardLease;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,26 +53,6 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
         String key() {
             return pipe.name() + " " + lease.shard();
         }
-    }
-
-    /** A batch whose oldest record has arrived by this time does not wait for its interval. 0 if none has to. */
-    public static long flushUntilMillis(OwnedPipe owned) {
-        PipeResource.Version settings = owned.resource().current();
-        return owned.pipe().isOf(ResourceKind.CHANNEL)
-                ? PipeResources.decode(ChannelDescription.parser(), settings).getFlushUntilTimestamp()
-                : PipeResources.decode(DeliveryStreamDescription.parser(), settings)
-                        .getFlushUntilTimestamp();
-    }
-
-    private static Message flushingUntil(long millis, OwnedPipe owned) {
-        PipeResource.Version settings = owned.resource().current();
-        return owned.pipe().isOf(ResourceKind.CHANNEL)
-                ? PipeResources.decode(ChannelDescription.parser(), settings).toBuilder()
-                        .setFlushUntilTimestamp(millis)
-                        .build()
-                : PipeResources.decode(DeliveryStreamDescription.parser(), settings).toBuilder()
-                        .setFlushUntilTimestamp(millis)
-                        .build();
     }
 
     /** Completes when a stream may be deleted. If that is forced, it never fails. */
@@ -307,14 +282,14 @@ public record PendingDeliveries(ServiceParts parts, PipeResources resources) {
                     arrivals.entrySet(),
                     arrival -> resources
                             .findPermitted(call, arrival.getKey())
-                            .thenCompose(owned -> arrival.getValue() <= flushUntilMillis(owned)
+                            .thenCompose(owned -> arrival.getValue() <= ResourceSettings.flushUntilMillis(owned)
                                     ? CompletableFuture.completedFuture(null)
                                     : resources.update(
                                             call,
                                             owned,
                                             "",
                                             owned.resource().current().version(),
-                                            flushingUntil(nowMillis + WAIT_MILLIS, owned))));
+                                            ResourceSettings.flushingUntil(nowMillis + WAIT_MILLIS, owned))));
         }
 
         private void after(long millis, Runnable task) {

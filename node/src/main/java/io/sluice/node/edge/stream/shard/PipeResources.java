@@ -1,7 +1,6 @@
 package io.sluice.node.edge.stream.shard;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.sluice.api.v1.StreamIdentifier;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
@@ -10,7 +9,6 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.call.ApiCall;
@@ -24,7 +22,6 @@ import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
-import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Creator;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
@@ -33,9 +30,6 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeOwner;
-import io.sluice.node.model.stream.PipeResource;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +42,6 @@ import java.util.function.Supplier;
 
 /** Finds and changes delivery streams, channels and queues on streams, for callers who may. */
 public record PipeResources(StreamRouting routing, LocalShards local, ResourceAuthorizer authorizer) {
-    private static final int SETTINGS_BYTES_MAX = 64 << 10;
     private static final int PAGE_MAX = 100;
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
 
@@ -60,21 +53,6 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
 
     /** A page of a listing. The token is empty on the last. */
     public record Page(List<OwnedPipe> resources, String nextToken) {}
-
-    /** Settings are stored as the resource's description in the API, whose fields never change. */
-    public static Bytes encode(Message description) {
-        StreamErrors.require(
-                description.getSerializedSize() <= SETTINGS_BYTES_MAX, "The settings are larger than 64 KiB.");
-        return new Bytes(description.toByteArray());
-    }
-
-    public static <M> M decode(Parser<M> parser, PipeResource.Version version) {
-        try {
-            return BytesCodec.parse(parser, version.settings());
-        } catch (IOException e) {
-            throw new UncheckedIOException("stored settings are damaged", e);
-        }
-    }
 
     /** The same in each retry of the call that creates a queue or a channel. */
     public static ResourceName newId(ResourceName name, CallId call) {
@@ -255,7 +233,11 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
                 found.id(),
                 id.only(),
                 new ConsumerCommand.UpdateResource(
-                        found.pipe().source(), found.pipe().group(), version, encode(description), creator));
+                        found.pipe().source(),
+                        found.pipe().group(),
+                        version,
+                        ResourceSettings.encode(description),
+                        creator));
     }
 
     /** Deletes a resource with its pipe, after {@code before} has finished or deleted what else belongs to it. */

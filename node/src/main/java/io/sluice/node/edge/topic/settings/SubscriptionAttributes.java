@@ -24,13 +24,13 @@ import java.util.TreeMap;
 
 /** Validates and shows the attributes of a subscription. A stored value is empty if it is the default. */
 public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
-    public static final String RAW = "RawMessageDelivery";
-    public static final String SCOPE = "FilterPolicyScope";
+    private static final String RAW = SubscriptionVersion.RAW;
+    private static final String SCOPE = SubscriptionVersion.FILTER_SCOPE;
     static final String REDRIVE = WrittenPolicies.REDRIVE;
     private static final String FILTER = SubscriptionVersion.FILTER_POLICY;
     private static final String SCOPE_DEFAULT = "MessageAttributes";
     private static final int REDRIVE_CHARS_MAX = 1_024;
-    private static final String TARGET = "deadLetterTargetArn";
+    private static final String TARGET = TopicArns.DEAD_LETTER_TARGET;
     private static final List<String> ADDED =
             List.of("DeliveriesFailed", "DeliveriesWaiting", "LastDeliveryError", "SigningSecret");
 
@@ -118,13 +118,6 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
                 "Delivery protocol [" + subscriber.protocol() + "] does not support raw message delivery.");
         DeliveryPolicies.checkContentType(attributes.getOrDefault(DeliveryPolicies.ATTRIBUTE, ""), raw);
         checkScope(attributes);
-    }
-
-    public static Optional<ResourceName> deadLetterQueue(SubscriptionVersion subscription) {
-        return TopicArns.queue(
-                JsonObjects.parseValue(WrittenPolicies.withoutText(REDRIVE, subscription.attribute(REDRIVE)))
-                        .path(TARGET)
-                        .asText());
     }
 
     private String check(ApiCall call, String name, Optional<String> given, String unknown) {

@@ -2,11 +2,13 @@ package io.sluice.node.edge.topic.settings;
 
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
+import io.sluice.node.model.topic.WrittenPolicies;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -14,6 +16,10 @@ import java.util.regex.Pattern;
 /** The ARNs of topics, subscriptions and subscribed queues in one region. */
 public record TopicArns(String region) {
     public static final int NAME_CHARS_MAX = 256;
+
+    /** The field of a RedrivePolicy. */
+    public static final String DEAD_LETTER_TARGET = "deadLetterTargetArn";
+
     private static final int QUEUE_CHARS_MAX = 80;
     private static final Pattern SUBSCRIPTION_ID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -31,6 +37,12 @@ public record TopicArns(String region) {
         return Arn.parse(text)
                 .filter(arn -> arn.isOf(ResourceKind.QUEUE) && isName(arn.resource(), QUEUE_CHARS_MAX))
                 .map(arn -> new ResourceName(ResourceKind.QUEUE, arn.account(), arn.resource()));
+    }
+
+    public static Optional<ResourceName> deadLetterQueue(SubscriptionVersion subscription) {
+        String name = WrittenPolicies.REDRIVE;
+        String policy = WrittenPolicies.withoutText(name, subscription.attribute(name));
+        return queue(JsonObjects.parseValue(policy).path(DEAD_LETTER_TARGET).asText());
     }
 
     public String of(ResourceName name) {
