@@ -1,5 +1,7 @@
 package io.sluice.node.app;
 
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.app.config.AccessSettings;
 import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
@@ -8,14 +10,12 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
-import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.keys.AccessKeyAuthenticator;
 import io.sluice.node.edge.keys.KeyRing;
 import io.sluice.node.edge.keys.RoleLogin;
 import io.sluice.node.edge.keys.RootKey;
 import io.sluice.node.edge.keys.SealingCheck;
-import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.keys.TokenAuthenticator;
 import io.sluice.node.edge.oidc.Issuer;
 import io.sluice.node.edge.oidc.IssuerKeys;

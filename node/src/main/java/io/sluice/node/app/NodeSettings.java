@@ -1,5 +1,7 @@
 package io.sluice.node.app;
 
+import io.sluice.node.api.access.CertificateScopes;
+import io.sluice.node.api.access.Scope;
 import io.sluice.node.app.config.EdgeSettings;
 import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
@@ -9,8 +11,6 @@ import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
-import io.sluice.node.edge.access.CertificateScopes;
-import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.PeerTls;

@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.tls.ClusterKey;
 import io.sluice.node.app.tls.PlaintextUpgrade;
@@ -9,7 +10,6 @@ import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.MembersFile;
 import io.sluice.node.cluster.peer.PeerChannels;
 import io.sluice.node.edge.keys.SecretFiles;
-import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.PeerTls;

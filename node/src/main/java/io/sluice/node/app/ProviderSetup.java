@@ -1,11 +1,11 @@
 package io.sluice.node.app;
 
+import io.sluice.node.api.resource.Urls;
 import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.app.tls.TrustedAuthorities;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.edge.AccessMode;
-import io.sluice.node.edge.resource.Urls;
 import io.sluice.node.worker.outbound.AddressGuard;
 import io.sluice.node.worker.outbound.ProviderClients;
 import io.sluice.node.worker.outbound.ProviderConfig;

@@ -10,7 +10,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AsciiString;
-import io.sluice.node.edge.call.CallMemory;
+import io.sluice.node.api.call.CallMemory;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.Semaphore;

@@ -1,9 +1,9 @@
 package io.sluice.node.worker;
 
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.stream.group.HandlerSecrets;
-import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.stream.HandlerSecrets;
+import io.sluice.node.api.stream.HandlerSettings;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.PipeLink;
 import io.sluice.node.model.stream.PipeOwner;

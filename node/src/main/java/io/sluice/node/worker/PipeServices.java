@@ -1,9 +1,9 @@
 package io.sluice.node.worker;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.edge.creator.WorkPermissions;
-import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.GroupSessions;

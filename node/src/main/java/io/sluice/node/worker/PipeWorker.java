@@ -1,12 +1,12 @@
 package io.sluice.node.worker;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.edge.creator.Permit;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;

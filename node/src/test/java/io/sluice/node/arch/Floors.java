@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 final class Floors {
     /** Bottom first. A class may use its own floor and those before it. */
     static final List<String> ALL = List.of(
-            "model", "command", "state", "machine", "storage", "raft", "cluster", "leader", "edge", "worker", "app");
+            "model", "command", "state", "machine", "storage", "raft", "cluster", "leader", "api", "edge", "worker",
+            "app");
 
     static final List<String> KINDS = List.of("queue", "topic", "stream", "item", "catalog");
     static final List<String> KIND_BLIND = List.of("storage", "raft", "cluster", "leader");
@@ -56,6 +57,19 @@ final class Floors {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(upper));
+    }
+
+    /** The top-level classes of one floor that another floor uses, by their simple names. */
+    List<String> usedBy(String user, String floor) {
+        return classes.stream()
+                .filter(type -> inFloor(type, user))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                .filter(type -> inFloor(type, floor))
+                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     List<String> cycles() {

@@ -49,6 +49,18 @@ final class FloorsTest {
                         floor, () -> assertThat(node.kindNames(floor)).isEmpty()));
     }
 
+    /** With their arguments and results. An error, a name or a setting that both need belongs to {@code api}. */
+    @Test
+    void workersUseOnlyOperationsOfTheEdge() {
+        String operations = """
+                Account BackingQueue CallId CallIds ConsumeServices DeadLetterSender GroupServices GroupSession
+                GroupSessions LocalShards MessageView Permit PolicyCache QueueEndpoint QueueRouting Receipts
+                RecordRanges ResourceRouting RetriedCommand SendOperations ServiceParts SessionPeer ShardMap ShardMaps
+                StreamRouting WorkPermissions""";
+
+        assertThat(node.usedBy("worker", "edge")).containsExactly(operations.split("\\s+"));
+    }
+
     @Test
     void anUpwardDependencyIsCaught() {
         assertThat(fixture.upward("model")).anyMatch(line -> line.contains("LooksUp"));

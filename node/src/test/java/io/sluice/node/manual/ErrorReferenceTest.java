@@ -2,8 +2,8 @@ package io.sluice.node.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.call.StatusMapping;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class ErrorReferenceTest {
     @Test
     void thePageExplainsEveryError() throws IOException {
         String source =
-                Files.readString(Manual.ROOT.resolve("node/src/main/java/io/sluice/node/edge/call/ErrorShape.java"));
+                Files.readString(Manual.ROOT.resolve("node/src/main/java/io/sluice/node/api/call/ErrorShape.java"));
 
         Manual.checkReference(
                 "errors.md",

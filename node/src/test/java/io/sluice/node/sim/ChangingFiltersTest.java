@@ -3,6 +3,8 @@ package io.sluice.node.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.resource.Arn;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
@@ -11,8 +13,6 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.assembly.Machines;

@@ -1,6 +1,11 @@
 package io.sluice.node.sim;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.JsonObjects;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.topic.TopicAttributes;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
@@ -10,11 +15,6 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.Machine;

@@ -1,6 +1,7 @@
 package io.sluice.node.sim;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.api.message.Payloads;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.Entry;
@@ -14,7 +15,6 @@ import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.machine.part.DeliveryCursors;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryBatch;

@@ -3,13 +3,13 @@ package io.sluice.node.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.JsonObjects;
+import io.sluice.node.api.secret.SecretSeal;
+import io.sluice.node.api.topic.Push;
+import io.sluice.node.api.topic.Sms;
 import io.sluice.node.edge.creator.WorkPermissions;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.keys.SecretSeal;
-import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.PolicyCache;
-import io.sluice.node.edge.topic.settings.Push;
-import io.sluice.node.edge.topic.settings.Sms;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.worker.outbound.Answer;
 import io.sluice.node.worker.outbound.Mailer;

@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.worker.outbound.HttpClient;
 import io.sluice.node.worker.outbound.HttpResult;
 import java.nio.charset.StandardCharsets;

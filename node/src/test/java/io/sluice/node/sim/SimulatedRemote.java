@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.QueueServiceGrpc;
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.call.Failures;
 import io.sluice.node.worker.outbound.HttpClient;
 import io.sluice.node.worker.outbound.HttpResult;
 import java.io.IOException;

@@ -2,6 +2,8 @@ package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
@@ -11,8 +13,6 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.QueryCodec;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;

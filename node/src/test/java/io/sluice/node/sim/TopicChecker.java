@@ -1,5 +1,8 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.JsonObjects;
+import io.sluice.node.api.message.Payloads;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
@@ -7,9 +10,6 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryTarget;

@@ -1,6 +1,8 @@
 package io.sluice.node.sim;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.resource.Arn;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
@@ -8,8 +10,6 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.TopicDelivery;

@@ -1,6 +1,6 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.edge.access.Scope;
+import io.sluice.node.api.access.Scope;
 import java.util.List;
 
 /**

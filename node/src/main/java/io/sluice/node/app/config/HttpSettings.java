@@ -1,6 +1,6 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.edge.access.AddressRange;
+import io.sluice.node.api.access.AddressRange;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.resource.Urls;
 import java.net.URI;
 import java.time.Duration;
 

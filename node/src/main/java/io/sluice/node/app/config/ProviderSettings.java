@@ -1,9 +1,9 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.edge.access.AddressRange;
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.access.AddressRange;
+import io.sluice.node.api.resource.Urls;
+import io.sluice.node.api.topic.Sms;
 import io.sluice.node.edge.topic.settings.MailAddresses;
-import io.sluice.node.edge.topic.settings.Sms;
 import java.time.Duration;
 import java.util.List;
 

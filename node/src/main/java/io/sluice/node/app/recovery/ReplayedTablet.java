@@ -1,11 +1,11 @@
 package io.sluice.node.app.recovery;
 
 import io.sluice.api.v1.LogEntry;
+import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.command.codec.EntryCodec;
-import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;

@@ -1,9 +1,9 @@
 package io.sluice.node.app.routes;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.call.Authenticator;
-import io.sluice.node.edge.call.ErrorShape;
 import java.util.Optional;
 import java.util.UUID;
 

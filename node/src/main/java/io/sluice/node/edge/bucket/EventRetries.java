@@ -1,7 +1,7 @@
 package io.sluice.node.edge.bucket;
 
 import io.grpc.Status;
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
 import java.time.Duration;
 import java.util.Set;

@@ -1,12 +1,15 @@
 package io.sluice.node.edge.call;
 
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.access.Identity;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.access.PolicyEvaluator;
-import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
-import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.access.Identity;
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.access.PolicyEvaluator;
+import io.sluice.node.api.access.PolicyEvaluator.Verdict;
+import io.sluice.node.api.access.RequestContext;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.model.ResourceKind;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,11 @@
 package io.sluice.node.edge.call;
 
 import com.google.common.hash.Hashing;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
 import java.nio.ByteBuffer;

@@ -1,5 +1,8 @@
 package io.sluice.node.edge.call;
 
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import java.util.Optional;

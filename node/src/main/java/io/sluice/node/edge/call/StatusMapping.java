@@ -3,6 +3,8 @@ package io.sluice.node.edge.call;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
 
 /** The only place that maps errors to gRPC statuses: the text becomes the description, the error name a trailer. */
 public final class StatusMapping {

@@ -1,4 +1,4 @@
-/** What all calls of the public APIs share: identity, deadline, errors and metrics. */
+/** What all calls of the public APIs share: authentication, admission, request ids and metrics. */
 @NullMarked
 package io.sluice.node.edge.call;
 

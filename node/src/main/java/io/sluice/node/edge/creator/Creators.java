@@ -1,10 +1,10 @@
 package io.sluice.node.edge.creator;
 
 import com.google.common.net.InetAddresses;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.access.Identity;
-import io.sluice.node.edge.access.Scope;
-import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.access.Identity;
+import io.sluice.node.api.access.Scope;
+import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.creator;
 
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.leader.queue.QueuePermissions;
 import io.sluice.node.model.Creator;
 import io.sluice.node.model.ResourceId;

@@ -1,15 +1,15 @@
 package io.sluice.node.edge.creator;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.access.PolicyEvaluator;
+import io.sluice.node.api.access.PolicyEvaluator.Verdict;
+import io.sluice.node.api.access.RequestContext;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.access.PolicyEvaluator;
-import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
-import io.sluice.node.edge.access.RequestContext;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.model.Creator;
 import io.sluice.node.model.ResourceId;

@@ -10,7 +10,7 @@ import io.sluice.api.v1.DeliveryRetries;
 import io.sluice.api.v1.FormatConversion;
 import io.sluice.api.v1.HttpDestination;
 import io.sluice.api.v1.HttpDestinationOptions;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;

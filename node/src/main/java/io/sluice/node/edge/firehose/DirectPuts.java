@@ -8,10 +8,10 @@ import io.sluice.api.v1.PutRecordBatchRequest;
 import io.sluice.api.v1.PutRecordBatchResponse;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsRequestEntry;
-import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.edge.stream.put.PutOperations;
 import io.sluice.node.edge.stream.shard.PipeResources;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.stream.OwnedPipe;
 import java.util.concurrent.CompletableFuture;
 

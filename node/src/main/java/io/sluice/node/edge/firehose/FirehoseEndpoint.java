@@ -2,11 +2,11 @@ package io.sluice.node.edge.firehose;
 
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.FirehoseServiceGrpc;
-import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.api.secret.SecretSeal;
+import io.sluice.node.api.stream.DestinationRules;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.StreamEndpoint;
-import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.wire.ModelBinder;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.item;
 
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.machine.item.expression.ExpressionException;
 import java.util.function.Supplier;
 

@@ -1,19 +1,19 @@
 package io.sluice.node.edge.item;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.RequestContext;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.Arn;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ItemQuery;
 import io.sluice.node.command.ItemReply;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.call.Access;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.RequestIdErrors;
-import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;

@@ -16,9 +16,9 @@ import io.sluice.api.v1.UpdateContinuousBackupsRequest;
 import io.sluice.api.v1.UpdateContinuousBackupsResponse;
 import io.sluice.api.v1.UpdateTimeToLiveRequest;
 import io.sluice.api.v1.UpdateTimeToLiveResponse;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiOperation;
 import io.sluice.node.command.ItemReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.model.item.TableSettings;
 import java.util.concurrent.CompletableFuture;
 

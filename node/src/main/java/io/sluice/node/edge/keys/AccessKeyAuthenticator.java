@@ -2,11 +2,11 @@ package io.sluice.node.edge.keys;
 
 import io.grpc.Attributes;
 import io.grpc.Metadata;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.call.Authenticator;
-import io.sluice.node.edge.call.ErrorShape;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;

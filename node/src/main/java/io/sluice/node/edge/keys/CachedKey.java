@@ -1,6 +1,6 @@
 package io.sluice.node.edge.keys;
 
-import io.sluice.node.edge.access.Identity;
+import io.sluice.node.api.access.Identity;
 import io.sluice.node.edge.oidc.VerifiedToken;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,19 +1,20 @@
 package io.sluice.node.edge.keys;
 
 import com.google.common.hash.Hashing;
+import io.sluice.node.api.access.Identity;
+import io.sluice.node.api.access.Scope;
+import io.sluice.node.api.access.Wildcards;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.Names;
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.access.Identity;
-import io.sluice.node.edge.access.Scope;
-import io.sluice.node.edge.access.Wildcards;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.oidc.VerifiedToken;
-import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.keys;
 
-import io.sluice.node.edge.access.Identity;
-import io.sluice.node.edge.access.Scope;
+import io.sluice.node.api.access.Identity;
+import io.sluice.node.api.access.Scope;
 import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.keys;
 
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.model.catalog.AccessKey;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,7 +2,7 @@ package io.sluice.node.edge.keys;
 
 import io.grpc.Attributes;
 import io.grpc.Metadata;
-import io.sluice.node.edge.access.Caller;
+import io.sluice.node.api.access.Caller;
 import io.sluice.node.edge.call.Authenticator;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

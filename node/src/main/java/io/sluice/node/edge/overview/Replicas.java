@@ -1,5 +1,8 @@
 package io.sluice.node.edge.overview;
 
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.cluster.routing.TabletSizes;
@@ -13,10 +16,7 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.CatalogPages;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

@@ -1,12 +1,12 @@
 package io.sluice.node.edge.overview;
 
 import io.sluice.api.v1.ResourceSummary;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.access.RequestContext;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.edge.call.Access;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.ResourceKind;
 import java.time.Instant;
 import java.util.List;

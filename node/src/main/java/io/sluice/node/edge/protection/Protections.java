@@ -24,12 +24,12 @@ import io.sluice.api.v1.TableEncryption;
 import io.sluice.api.v1.UpdateContinuousBackupsRequest;
 import io.sluice.api.v1.UpdateDestinationRequest;
 import io.sluice.api.v1.UpdateTableRequest;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.edge.call.UnaryCalls;
-import io.sluice.node.edge.encryption.PayloadCipher;
 import java.util.List;
 import java.util.Map;
 

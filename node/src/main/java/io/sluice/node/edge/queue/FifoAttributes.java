@@ -1,6 +1,6 @@
 package io.sluice.node.edge.queue;
 
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.QueueAttribute;
 import java.util.Locale;

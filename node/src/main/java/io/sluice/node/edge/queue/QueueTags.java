@@ -1,6 +1,6 @@
 package io.sluice.node.edge.queue;
 
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.TagRules;
 import io.sluice.node.model.ResourceName;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.resource;
 
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import java.util.Locale;
 import java.util.Map;
 

@@ -1,16 +1,17 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.CallId;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Failures;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
@@ -8,7 +10,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.access.Policy;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

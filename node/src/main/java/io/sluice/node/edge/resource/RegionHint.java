@@ -1,10 +1,11 @@
 package io.sluice.node.edge.resource;
 
 import com.google.protobuf.Message;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.resource.Arn;
 import io.sluice.node.edge.call.UnaryCalls;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,9 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.message.MessageIds;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.cluster.routing.TabletSizes;
@@ -11,8 +15,6 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.model.Downtimes;

@@ -4,7 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
-import io.sluice.node.edge.access.Action;
+import io.sluice.node.api.access.Action;
 import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;

@@ -1,16 +1,16 @@
 package io.sluice.node.edge.resource;
 
 import io.grpc.ServiceDescriptor;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.UnaryCalls;
-import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.protection.Protections;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;

@@ -1,8 +1,9 @@
 package io.sluice.node.edge.resource;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.message.MessageText;
 import io.sluice.node.model.Limits;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,4 +1,4 @@
-/** What queues, topics and streams share at the edge: routing, policies, paging, batches, tags and payloads. */
+/** What queues, topics and streams share at the edge: routing, policies, paging and tags. */
 @NullMarked
 package io.sluice.node.edge.resource;
 

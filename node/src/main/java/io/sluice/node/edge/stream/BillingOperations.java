@@ -5,11 +5,11 @@ import io.sluice.api.v1.MinimumThroughputBillingCommitmentOutput;
 import io.sluice.api.v1.UpdateAccountSettingsRequest;
 import io.sluice.api.v1.UpdateAccountSettingsResponse;
 import io.sluice.api.v1.UpdateStreamWarmThroughputResponse;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import java.util.concurrent.CompletableFuture;
 

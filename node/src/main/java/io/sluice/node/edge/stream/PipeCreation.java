@@ -1,16 +1,16 @@
 package io.sluice.node.edge.stream;
 
 import io.sluice.api.v1.StartingPosition;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.creator.Creators;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;

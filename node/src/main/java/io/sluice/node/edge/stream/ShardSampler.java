@@ -1,16 +1,16 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.UnreadableData;
+import io.sluice.node.api.stream.ShardIds;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.stream.put.RecordBatcher;
 import io.sluice.node.edge.stream.read.StoredBatches;
 import io.sluice.node.edge.stream.shard.LocalShards;
-import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;

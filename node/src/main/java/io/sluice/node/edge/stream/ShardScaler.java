@@ -1,12 +1,12 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.node.api.call.ApiFailure;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.ShardLayout;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.model.Limits;

@@ -2,11 +2,11 @@ package io.sluice.node.edge.streamqueue;
 
 import io.sluice.api.v1.StreamQueueAttributes;
 import io.sluice.api.v1.StreamQueueDeadLetters;
+import io.sluice.node.api.message.JsonObjects;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.QueueAttribute;
 import java.util.Map;
 import java.util.Optional;

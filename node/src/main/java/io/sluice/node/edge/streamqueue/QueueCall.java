@@ -1,16 +1,16 @@
 package io.sluice.node.edge.streamqueue;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.OwnedPipe;

@@ -1,9 +1,9 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.resource.PageTokens;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.topic.settings.Account;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.topic.AccountEntry;

@@ -1,12 +1,12 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.topic.TopicArns;
+import io.sluice.node.api.topic.TopicErrors;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.topic.settings.TopicArns;
-import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;

@@ -2,13 +2,13 @@ package io.sluice.node.edge.topic;
 
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.TopicServiceGrpc;
-import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.api.secret.SecretSeal;
+import io.sluice.node.api.topic.EndpointRules;
+import io.sluice.node.api.topic.PlatformCredentials;
+import io.sluice.node.api.topic.Publications;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.edge.topic.publish.Publications;
-import io.sluice.node.edge.topic.settings.EndpointRules;
-import io.sluice.node.edge.topic.settings.PlatformCredentials;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.ResourceKind;

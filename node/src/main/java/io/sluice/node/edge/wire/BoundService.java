@@ -2,7 +2,7 @@ package io.sluice.node.edge.wire;
 
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import java.util.HashMap;
 import java.util.List;

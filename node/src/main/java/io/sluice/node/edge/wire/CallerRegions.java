@@ -1,8 +1,8 @@
 package io.sluice.node.edge.wire;
 
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.resource.Arn;
 import io.sluice.node.edge.wire.shape.Structure;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;

@@ -5,7 +5,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GenericFutureListener;
-import io.sluice.node.edge.call.CallMemory;
+import io.sluice.node.api.call.CallMemory;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

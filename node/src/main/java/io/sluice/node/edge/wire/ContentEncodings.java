@@ -1,9 +1,9 @@
 package io.sluice.node.edge.wire;
 
 import com.linecorp.armeria.common.HttpData;
+import io.sluice.node.api.call.CallMemory;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
-import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.wire;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.shape.ServiceModel.Fault;
 import java.util.Locale;

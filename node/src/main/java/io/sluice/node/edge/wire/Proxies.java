@@ -1,7 +1,7 @@
 package io.sluice.node.edge.wire;
 
 import com.linecorp.armeria.common.RequestHeaders;
-import io.sluice.node.edge.access.AddressRange;
+import io.sluice.node.api.access.AddressRange;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

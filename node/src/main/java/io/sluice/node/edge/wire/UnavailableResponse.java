@@ -9,7 +9,7 @@ import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.ResponseHeadersBuilder;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.wire.codec.QueryJson;
 import io.sluice.node.edge.wire.codec.XmlText;
 import java.io.ByteArrayOutputStream;

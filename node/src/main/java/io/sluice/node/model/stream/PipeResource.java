@@ -21,7 +21,7 @@ public record PipeResource(
         List<Version> versions,
         SortedMap<String, String> tags,
         String policy) {
-    /** Settings, which only the {@code edge} layer reads, and the time at which they were stored. */
+    /** Settings, which the rules never read, and the time at which they were stored. */
     public record Version(long version, long millis, Bytes settings) {}
 
     public PipeResource {

@@ -1,19 +1,19 @@
 package io.sluice.node.worker.enqueue;
 
 import com.google.common.collect.Lists;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.call.UnreadableData;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.RecordReference;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.edge.call.UnreadableData;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.RecordRanges;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.streamqueue.BackingQueue;
-import io.sluice.node.edge.streamqueue.RecordReference;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;

@@ -1,7 +1,7 @@
 package io.sluice.node.worker.enqueue;
 
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.stream.group.RecordMessages;
+import io.sluice.node.api.stream.RecordMessages;
 import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryBatch;

@@ -1,11 +1,11 @@
 package io.sluice.node.worker.enqueue;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.RecordMessages;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.cluster.routing.Futures;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.group.RecordMessages;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.stream.Pipe;

@@ -1,17 +1,17 @@
 package io.sluice.node.worker.enqueue;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.RecordReference;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.Failures;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.streamqueue.BackingQueue;
-import io.sluice.node.edge.streamqueue.RecordReference;
 import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;

@@ -2,10 +2,10 @@ package io.sluice.node.worker.firehose;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.OutboundBudget;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.model.stream.BatchPlan;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -2,9 +2,9 @@ package io.sluice.node.worker.firehose;
 
 import io.sluice.api.v1.ChannelDescription;
 import io.sluice.api.v1.DeliveryStreamDescription;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.stream.group.DestinationRules;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.stream.DestinationRules;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;

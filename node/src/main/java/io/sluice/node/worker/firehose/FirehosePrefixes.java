@@ -1,7 +1,7 @@
 package io.sluice.node.worker.firehose;
 
 import io.sluice.api.v1.BucketDestination;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -3,7 +3,7 @@ package io.sluice.node.worker.firehose;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.firehose.format.PlainFormat;
 import io.sluice.node.worker.firehose.format.UserRecord;

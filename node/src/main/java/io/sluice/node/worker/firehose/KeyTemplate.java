@@ -1,6 +1,6 @@
 package io.sluice.node.worker.firehose;
 
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.firehose.bucket.KeyRules;
 import io.sluice.node.worker.firehose.format.BadRecord;

@@ -1,10 +1,10 @@
 package io.sluice.node.worker.firehose;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Futures;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.firehose.bucket.Bucket;

@@ -3,7 +3,7 @@ package io.sluice.node.worker.firehose;
 import com.google.common.io.BaseEncoding;
 import io.sluice.api.v1.ProcessingStep;
 import io.sluice.api.v1.RecordProcessing;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.worker.firehose.format.RecordRules;
 import io.sluice.node.worker.firehose.format.RecordSplitter;
 import io.sluice.node.worker.firehose.query.PartitionQuery;

@@ -1,6 +1,6 @@
 package io.sluice.node.worker.handler;
 
-import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.sluice.node.worker.handler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
-import io.sluice.node.edge.stream.shard.ShardIds;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.stream.SequenceNumber;
+import io.sluice.node.api.stream.ShardIds;
 import io.sluice.node.model.ResourceName;
 import java.math.BigDecimal;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.sluice.node.worker.handler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.api.v1.Message;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.Names;
-import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.Names;
+import io.sluice.node.api.stream.HandlerSettings;
 import java.util.List;
 
 /** The three forms in which a queue's messages are posted. They must have been received with all attributes. */

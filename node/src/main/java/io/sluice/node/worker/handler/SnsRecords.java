@@ -2,7 +2,7 @@ package io.sluice.node.worker.handler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.api.v1.Message;
-import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.api.message.JsonObjects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.sluice.node.worker.handler;
 
-import io.sluice.node.edge.keys.StoredSecrets;
+import io.sluice.node.api.secret.StoredSecrets;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeHealth;
 import io.sluice.node.worker.pipe.Sink;

@@ -1,7 +1,7 @@
 package io.sluice.node.worker.link;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.Failures;
 
 /** A call of either end of a link has failed as a whole. */
 final class LinkFailure extends RuntimeException {

@@ -9,7 +9,7 @@ import com.google.common.base.Ascii;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.call.Failures;
 import io.sluice.node.model.stream.PipeLink;
 import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.outbound.HttpClient;

@@ -2,12 +2,12 @@ package io.sluice.node.worker.link;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.sluice.api.v1.Message;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.LinkRules;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.edge.queue.QueueEndpoint;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.edge.stream.group.LinkRules;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.stream.PipeLink;
 import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.pipe.PipeContext;

@@ -1,8 +1,8 @@
 package io.sluice.node.worker.outbound;
 
 import com.google.common.net.InetAddresses;
-import io.sluice.node.edge.access.AddressRange;
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.access.AddressRange;
+import io.sluice.node.api.resource.Urls;
 import io.sluice.node.model.catalog.NodeAddress;
 import java.io.IOException;
 import java.net.Inet6Address;

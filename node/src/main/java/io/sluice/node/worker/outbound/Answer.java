@@ -2,7 +2,7 @@ package io.sluice.node.worker.outbound;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
-import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.api.message.JsonObjects;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 

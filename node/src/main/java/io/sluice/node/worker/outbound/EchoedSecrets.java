@@ -1,7 +1,7 @@
 package io.sluice.node.worker.outbound;
 
-import io.sluice.node.edge.keys.UrlSecrets;
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.resource.Urls;
+import io.sluice.node.api.secret.UrlSecrets;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -19,7 +19,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.resource.Urls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.sluice.node.worker.outbound;
 
-import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.api.stream.HandlerSettings;
 import java.net.URI;
 import java.util.Optional;
 

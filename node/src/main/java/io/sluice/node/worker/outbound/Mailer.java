@@ -1,7 +1,7 @@
 package io.sluice.node.worker.outbound;
 
 import com.google.common.base.Throwables;
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.resource.Urls;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;

@@ -1,8 +1,8 @@
 package io.sluice.node.worker.outbound;
 
-import io.sluice.node.edge.topic.settings.EndpointRules;
-import io.sluice.node.edge.topic.settings.Push;
-import io.sluice.node.edge.topic.settings.Sms;
+import io.sluice.node.api.topic.EndpointRules;
+import io.sluice.node.api.topic.Push;
+import io.sluice.node.api.topic.Sms;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

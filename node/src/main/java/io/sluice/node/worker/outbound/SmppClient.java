@@ -1,7 +1,7 @@
 package io.sluice.node.worker.outbound;
 
-import io.sluice.node.edge.resource.Urls;
-import io.sluice.node.edge.topic.settings.Sms;
+import io.sluice.node.api.resource.Urls;
+import io.sluice.node.api.topic.Sms;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

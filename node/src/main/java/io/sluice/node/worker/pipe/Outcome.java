@@ -1,6 +1,6 @@
 package io.sluice.node.worker.pipe;
 
-import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.api.message.MessageText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.sluice.node.worker.pipe;
 
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.edge.creator.WorkPermissions;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;

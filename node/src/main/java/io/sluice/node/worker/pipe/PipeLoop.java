@@ -1,6 +1,6 @@
 package io.sluice.node.worker.pipe;
 
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.call.Failures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.sluice.node.worker.source;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.worker.pipe.PipeContext;

@@ -2,7 +2,7 @@ package io.sluice.node.worker.source;
 
 import com.google.common.base.Suppliers;
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.pipe.PlanSink;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.sluice.node.worker.source;
 
 import com.google.common.collect.Lists;
+import io.sluice.node.api.queue.UnsettledMessages;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
-import io.sluice.node.edge.queue.consume.UnsettledMessages;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.worker.pipe.Outcome;

@@ -1,10 +1,10 @@
 package io.sluice.node.worker.source;
 
 import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.api.stream.ResourceSettings;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.read.ReadOperations;
-import io.sluice.node.edge.stream.shard.ResourceSettings;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;

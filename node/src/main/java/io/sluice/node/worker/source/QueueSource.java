@@ -1,19 +1,19 @@
 package io.sluice.node.worker.source;
 
 import io.sluice.api.v1.Message;
+import io.sluice.node.api.call.CallMemory;
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.queue.ReadableMessages;
+import io.sluice.node.api.queue.ReadableMessages.Shown;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.edge.call.CallMemory;
-import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.RetriedCommand;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.OmittedPayloads;
-import io.sluice.node.edge.queue.message.ReadableMessages;
-import io.sluice.node.edge.queue.message.ReadableMessages.Shown;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.WaitMode;
 import io.sluice.node.raft.propose.Batch;

@@ -1,10 +1,10 @@
 package io.sluice.node.worker.topic;
 
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.secret.SecretSeal;
+import io.sluice.node.api.secret.StoredSecrets;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.creator.WorkPermissions;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.keys.SecretSeal;
-import io.sluice.node.edge.keys.StoredSecrets;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;

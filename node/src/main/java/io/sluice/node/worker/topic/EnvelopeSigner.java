@@ -3,7 +3,7 @@ package io.sluice.node.worker.topic;
 import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.api.secret.SecretSeal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.sluice.node.worker.topic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.topic.publish.PushPayloads;
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.topic.PhoneNumbers;
+import io.sluice.node.api.topic.PlatformArn;
+import io.sluice.node.api.topic.PlatformCredentials;
+import io.sluice.node.api.topic.Push;
+import io.sluice.node.api.topic.PushPayloads;
+import io.sluice.node.api.topic.Sms;
 import io.sluice.node.edge.topic.settings.Account;
-import io.sluice.node.edge.topic.settings.PhoneNumbers;
-import io.sluice.node.edge.topic.settings.PlatformArn;
-import io.sluice.node.edge.topic.settings.PlatformCredentials;
-import io.sluice.node.edge.topic.settings.Push;
-import io.sluice.node.edge.topic.settings.Sms;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.Subscriber;

@@ -1,14 +1,14 @@
 package io.sluice.node.worker.topic;
 
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.filter.Field;
-import io.sluice.node.edge.filter.FilterPolicy;
-import io.sluice.node.edge.resource.Digests;
-import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.resource.Notifications;
-import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.topic.publish.MessageStructure;
-import io.sluice.node.edge.topic.publish.Publications;
+import io.sluice.node.api.filter.Field;
+import io.sluice.node.api.filter.FilterPolicy;
+import io.sluice.node.api.message.Digests;
+import io.sluice.node.api.message.JsonObjects;
+import io.sluice.node.api.message.Notifications;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.topic.MessageStructure;
+import io.sluice.node.api.topic.Publications;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;

@@ -1,11 +1,11 @@
 package io.sluice.node.worker.topic;
 
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.resource.Notifications;
-import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
-import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.api.message.Notifications;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.topic.SubscriptionSecrets;
+import io.sluice.node.api.topic.TopicArns;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.DeliveryKind;

@@ -1,15 +1,15 @@
 package io.sluice.node.worker.topic;
 
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.access.PolicyEvaluator;
+import io.sluice.node.api.access.RequestContext;
+import io.sluice.node.api.message.MessageIds;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.topic.TopicArns;
+import io.sluice.node.api.topic.TopicAttributes;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.access.PolicyEvaluator;
-import io.sluice.node.edge.access.RequestContext;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.PolicyCache;
-import io.sluice.node.edge.topic.settings.TopicArns;
-import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.SubscriptionVersion;

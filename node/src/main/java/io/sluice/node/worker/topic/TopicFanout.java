@@ -1,15 +1,15 @@
 package io.sluice.node.worker.topic;
 
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.call.UnreadableData;
+import io.sluice.node.api.filter.FilterPolicy;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.resource.Names;
+import io.sluice.node.api.topic.MessageStructure;
+import io.sluice.node.api.topic.TopicArns;
+import io.sluice.node.api.topic.TopicAttributes;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.call.UnreadableData;
-import io.sluice.node.edge.filter.FilterPolicy;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.Names;
-import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.topic.publish.MessageStructure;
-import io.sluice.node.edge.topic.settings.TopicArns;
-import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;

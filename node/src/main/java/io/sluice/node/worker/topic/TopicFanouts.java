@@ -1,8 +1,8 @@
 package io.sluice.node.worker.topic;
 
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.topic.SubscriptionSecrets;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.JournalBatch;

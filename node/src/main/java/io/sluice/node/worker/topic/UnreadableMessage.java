@@ -1,6 +1,6 @@
 package io.sluice.node.worker.topic;
 
-import io.sluice.node.edge.call.UnreadableData;
+import io.sluice.node.api.call.UnreadableData;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;

@@ -1,8 +1,8 @@
 package io.sluice.node.worker.topic;
 
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
-import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.topic.SubscriptionSecrets;
+import io.sluice.node.api.topic.TopicArns;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.worker.outbound.Answer;

@@ -12,7 +12,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.raft.api.PlaintextWindow;
 import io.sluice.node.raft.transport.PeerHandshakes;

@@ -2,10 +2,10 @@ package io.sluice.node.edge.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.access.Identity;
-import io.sluice.node.edge.access.Scope;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.access.Identity;
+import io.sluice.node.api.access.Scope;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

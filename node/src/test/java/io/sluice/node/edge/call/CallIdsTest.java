@@ -2,6 +2,8 @@ package io.sluice.node.edge.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;

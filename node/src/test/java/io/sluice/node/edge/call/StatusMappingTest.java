@@ -3,6 +3,9 @@ package io.sluice.node.edge.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Failures;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

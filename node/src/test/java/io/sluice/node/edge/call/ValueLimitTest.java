@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Value;
+import io.sluice.node.api.call.CallMemory;
+import io.sluice.node.api.call.ProtobufValues;
 import java.io.IOException;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Attributes;
 import io.grpc.Metadata;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.Failures;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.sluice.node.edge.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.edge.access.Action;
+import io.sluice.node.api.access.Action;
 import io.sluice.node.model.ResourceKind;
 import java.io.IOException;
 import java.nio.charset.Charset;

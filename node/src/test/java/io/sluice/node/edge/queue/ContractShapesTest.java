@@ -9,7 +9,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.sluice.api.v1.QueueProto;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.queue.ContractModel.Shape;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.sluice.node.edge.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.api.v1.PurgeQueueRequest;
+import io.sluice.node.api.access.Caller;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.edge.access.Caller;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,8 +2,8 @@ package io.sluice.node.edge.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.Validated;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,16 +2,16 @@ package io.sluice.node.edge.wire;
 
 import com.linecorp.armeria.server.HttpService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
-import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.bucket.BucketRoute;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.TestRouters;

@@ -12,7 +12,7 @@ import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.StreamQueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TopicServiceGrpc;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.edge.queue.QueueAttributeNames;
 import io.sluice.node.edge.wire.shape.Models;
 import io.sluice.node.edge.wire.shape.ServiceModel;

@@ -2,6 +2,7 @@ package io.sluice.node.machine.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -17,7 +18,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.part.Journal;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.resource.Digests;
-import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.stream.group.RecordMessages;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.Digests;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.stream.RecordMessages;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.part.DeliveryCursors;
 import io.sluice.node.model.DeliveryBatch;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.FormatConversion;
-import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.api.call.ApiFailure;
 import io.sluice.node.worker.firehose.format.BadRecord;
 import io.sluice.node.worker.firehose.format.HiveSchema;
 import io.sluice.node.worker.firehose.format.ParquetFormat;

@@ -3,7 +3,7 @@ package io.sluice.node.worker.handler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.api.v1.Message;
-import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.api.stream.HandlerSettings;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.PipeHandler;

@@ -15,7 +15,7 @@ import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.InetNameResolver;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
-import io.sluice.node.edge.topic.settings.Sms;
+import io.sluice.node.api.topic.Sms;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.worker.outbound.Answer.Verdict;

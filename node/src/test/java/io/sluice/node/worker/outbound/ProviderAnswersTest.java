@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpServer;
-import io.sluice.node.edge.resource.Urls;
-import io.sluice.node.edge.topic.settings.Push;
-import io.sluice.node.edge.topic.settings.Sms;
+import io.sluice.node.api.resource.Urls;
+import io.sluice.node.api.topic.Push;
+import io.sluice.node.api.topic.Sms;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

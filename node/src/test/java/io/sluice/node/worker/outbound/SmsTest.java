@@ -2,7 +2,7 @@ package io.sluice.node.worker.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.edge.topic.settings.Sms;
+import io.sluice.node.api.topic.Sms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.edge.filter.FilterPolicy;
+import io.sluice.node.api.filter.FilterPolicy;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.queue.FakeRouter;
-import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Downtimes;

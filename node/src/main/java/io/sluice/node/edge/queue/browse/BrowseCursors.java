@@ -1,6 +1,6 @@
 package io.sluice.node.edge.queue.browse;
 
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.browse.BrowseCursor;

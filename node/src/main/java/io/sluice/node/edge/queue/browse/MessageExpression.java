@@ -11,7 +11,7 @@ import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.model.queue.browse.BrowseEntry;

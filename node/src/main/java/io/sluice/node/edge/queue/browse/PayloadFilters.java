@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.browse;
 
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.Validated;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.Payloads;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.model.queue.browse.BrowseEntry;
 import io.sluice.node.model.queue.browse.BrowseFilter;

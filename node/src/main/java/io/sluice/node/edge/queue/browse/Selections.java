@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.browse;
 
 import io.sluice.api.v1.DeadLetterSelection;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.browse.BrowseFilter;

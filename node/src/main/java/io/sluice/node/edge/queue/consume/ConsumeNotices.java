@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.ConsumeWithheld;
+import io.sluice.node.api.queue.UnsettledMessages;
 import io.sluice.node.model.queue.ThrottleReason;
 
 /**

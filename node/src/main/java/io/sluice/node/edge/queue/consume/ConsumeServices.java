@@ -1,6 +1,12 @@
 package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeStart;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.queue.UnsettledMessages;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.cluster.routing.Router;
@@ -9,15 +15,10 @@ import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.QueueAttribute;

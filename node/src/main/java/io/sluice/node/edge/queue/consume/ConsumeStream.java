@@ -1,7 +1,7 @@
 package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeResponse;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.sluice.node.edge.queue.consume;
 
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.Failures;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Backoff;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.raft.api.ProposeFailure;

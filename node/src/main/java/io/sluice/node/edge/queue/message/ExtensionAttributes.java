@@ -1,8 +1,9 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.MessageAttributeValue;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.queue.ReservedAttributes;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;

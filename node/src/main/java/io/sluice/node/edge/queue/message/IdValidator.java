@@ -1,8 +1,8 @@
 package io.sluice.node.edge.queue.message;
 
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.resource.Names;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.Names;
 import org.jspecify.annotations.Nullable;
 
 /**

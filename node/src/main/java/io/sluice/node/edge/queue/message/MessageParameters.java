@@ -1,7 +1,7 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.ReceiveMessageRequest;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import org.jspecify.annotations.Nullable;
 

@@ -2,13 +2,13 @@ package io.sluice.node.edge.queue.message;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.CallMemory;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply.Received;
 import io.sluice.node.command.QueueReply.ReceivedOne;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.message;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Receipt;

@@ -1,14 +1,14 @@
 package io.sluice.node.edge.queue.message;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.queue.Outgoing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.BatchResultErrorEntry;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.resource.BatchRules;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.BatchRules;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.queue.Receipt;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,13 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.Message;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.message.MessageIds;
+import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.QueueReply.ReceivedOne;
-import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;

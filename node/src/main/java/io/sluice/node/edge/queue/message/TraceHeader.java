@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.MessageAttributeValue;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.message.UserAttribute;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.UserAttribute;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.sluice.node.edge.queue.message;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.MessageAttributeValue;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.message.AttributeNumbers;
+import io.sluice.node.api.message.UserAttribute;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.AttributeNumbers;
-import io.sluice.node.edge.resource.UserAttribute;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.queue.policy;
 
 import io.sluice.api.v1.AddPermissionRequest;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import java.util.List;
 import java.util.Set;

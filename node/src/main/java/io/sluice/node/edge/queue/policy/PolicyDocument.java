@@ -3,9 +3,9 @@ package io.sluice.node.edge.queue.policy;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.resource.CanonicalPolicy;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.CanonicalPolicy;
 import io.sluice.node.edge.resource.PolicyStatements;
 import java.nio.charset.StandardCharsets;
 

@@ -2,10 +2,10 @@ package io.sluice.node.edge.queue.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.message.JsonObjects;
+import io.sluice.node.api.resource.PolicySyntax;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.resource.PolicySyntax;
 import io.sluice.node.model.QueueAttribute;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,5 +1,10 @@
 package io.sluice.node.edge.queue.redrive;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.resource.Names;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Query;
@@ -8,16 +13,11 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.queue.policy.QueueDocuments;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueArn;
 import io.sluice.node.edge.queue.routing.QueueRouting;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

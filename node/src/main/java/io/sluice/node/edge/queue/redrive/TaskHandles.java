@@ -2,11 +2,11 @@ package io.sluice.node.edge.queue.redrive;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.edge.queue.policy.QueueDocuments;
 import io.sluice.node.edge.queue.routing.QueueArn;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

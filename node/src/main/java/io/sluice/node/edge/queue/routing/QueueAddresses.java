@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.routing;
 
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.Validated;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.Names;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.Names;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 

@@ -1,12 +1,12 @@
 package io.sluice.node.edge.queue.routing;
 
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.message.MessageText;
+import io.sluice.node.api.resource.BatchRules;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.RequestIdErrors;
-import io.sluice.node.edge.resource.BatchRules;
-import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;

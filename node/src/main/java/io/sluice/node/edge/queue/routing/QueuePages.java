@@ -1,8 +1,8 @@
 package io.sluice.node.edge.queue.routing;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Validated;
-import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.resource.PageTokens;
 import org.jspecify.annotations.Nullable;
 
 /** Checks page sizes and page tokens, with the errors of SQS. */

@@ -1,5 +1,9 @@
 package io.sluice.node.edge.queue.routing;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
@@ -9,12 +13,8 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.creator.Creators;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.edge.resource.ResourceRouting;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.queue.schedule;
 
 import io.sluice.api.v1.Recurrence;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.leader.queue.Recurrences;
 import io.sluice.node.model.Limits;

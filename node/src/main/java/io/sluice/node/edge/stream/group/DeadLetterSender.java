@@ -1,16 +1,17 @@
 package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.RecordMessages;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.ShardPosition;

@@ -8,7 +8,7 @@ import io.sluice.api.v1.ConsumeStreamRequest;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.StreamPipe;
-import io.sluice.node.edge.access.Caller;
+import io.sluice.node.api.access.Caller;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.shard.PipeResources;

@@ -1,9 +1,9 @@
 package io.sluice.node.edge.stream.group;
 
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerReply;
-import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.stream.GroupMember;
 import java.util.List;
 import java.util.Queue;

@@ -1,9 +1,10 @@
 package io.sluice.node.edge.stream.group;
 
-import io.sluice.node.edge.access.Action;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.secret.SecretSeal;
+import io.sluice.node.api.stream.LinkRules;
 import io.sluice.node.edge.call.Access;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.keys.SecretSeal;
 import java.net.URI;
 import java.util.function.Predicate;
 

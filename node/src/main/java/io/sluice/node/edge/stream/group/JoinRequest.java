@@ -2,14 +2,14 @@ package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.GroupJoin;
 import io.sluice.api.v1.ShardCheckpoint;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.SequenceNumber;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.read.ReadOperations;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

@@ -1,13 +1,13 @@
 package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.read.ReadOperations;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.model.stream.ShardPlacement;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ConsumeStreamResponse;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 
 /** The member that a session serves: a caller of ConsumeStream, or a pipe. Called on the session's executor. */
 public interface SessionPeer {

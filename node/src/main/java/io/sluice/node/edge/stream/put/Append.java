@@ -1,5 +1,9 @@
 package io.sluice.node.edge.stream.put;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.RejectionCode;
@@ -8,13 +12,9 @@ import io.sluice.node.command.ShardLayout;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.queue.RateLimit;

@@ -1,17 +1,17 @@
 package io.sluice.node.edge.stream.read;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.call.UnreadableData;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.Failures;
-import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ShardPosition;

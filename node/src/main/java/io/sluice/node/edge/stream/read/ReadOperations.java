@@ -2,12 +2,12 @@ package io.sluice.node.edge.stream.read;
 
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetRecordsResponse;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
-import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamMeters;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.ResourceId;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.stream.read;
 
+import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.cluster.memory.MemoryBudget;
-import io.sluice.node.edge.call.ApiCall;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

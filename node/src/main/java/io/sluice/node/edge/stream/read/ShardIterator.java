@@ -1,9 +1,9 @@
 package io.sluice.node.edge.stream.read;
 
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.resource.PageTokens;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.PageTokens;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

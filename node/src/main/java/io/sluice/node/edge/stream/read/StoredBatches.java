@@ -2,9 +2,9 @@ package io.sluice.node.edge.stream.read;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.api.call.UnreadableData;
+import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.command.codec.BytesCodec;
-import io.sluice.node.edge.call.UnreadableData;
-import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.stream.shard;
 
+import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
-import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;

@@ -1,5 +1,11 @@
 package io.sluice.node.edge.stream.shard;
 
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.ResourceSettings;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerQuery;
@@ -8,10 +14,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;

@@ -1,9 +1,10 @@
 package io.sluice.node.edge.stream.shard;
 
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;

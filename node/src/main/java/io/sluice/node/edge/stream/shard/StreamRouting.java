@@ -1,19 +1,20 @@
 package io.sluice.node.edge.stream.shard;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceParts;

@@ -1,9 +1,10 @@
 package io.sluice.node.edge.stream.shard;
 
+import io.sluice.node.api.access.Policy;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.edge.access.Policy;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;

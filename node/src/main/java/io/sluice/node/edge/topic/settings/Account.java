@@ -1,5 +1,8 @@
 package io.sluice.node.edge.topic.settings;
 
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.resource.PageTokens;
+import io.sluice.node.api.topic.TopicErrors;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
@@ -10,8 +13,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

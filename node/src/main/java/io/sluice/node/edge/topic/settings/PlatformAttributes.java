@@ -1,6 +1,9 @@
 package io.sluice.node.edge.topic.settings;
 
-import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.api.message.MessageText;
+import io.sluice.node.api.topic.PlatformArn;
+import io.sluice.node.api.topic.Push;
+import io.sluice.node.api.topic.TopicErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;

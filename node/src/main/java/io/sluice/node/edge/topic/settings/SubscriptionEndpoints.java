@@ -1,13 +1,19 @@
 package io.sluice.node.edge.topic.settings;
 
 import io.sluice.api.v1.SubscribeRequest;
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.Names;
-import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.Names;
+import io.sluice.node.api.resource.Urls;
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.topic.EndpointRules;
+import io.sluice.node.api.topic.PhoneNumbers;
+import io.sluice.node.api.topic.PlatformArn;
+import io.sluice.node.api.topic.SubscriptionSecrets;
+import io.sluice.node.api.topic.TopicArns;
+import io.sluice.node.api.topic.TopicErrors;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;

@@ -1,9 +1,10 @@
 package io.sluice.node.edge.topic.settings;
 
-import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.keys.SecretSeal;
-import io.sluice.node.edge.keys.StoredSecrets;
-import io.sluice.node.edge.keys.UrlSecrets;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.secret.SecretSeal;
+import io.sluice.node.api.secret.StoredSecrets;
+import io.sluice.node.api.secret.UrlSecrets;
+import io.sluice.node.api.topic.SubscriptionSecrets;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;

@@ -1,4 +1,4 @@
-/** Names, attributes, policies and errors of topics and subscriptions, and how they are found. */
+/** Checks and shows the attributes of subscriptions and applications, and finds topics. */
 @NullMarked
 package io.sluice.node.edge.topic.settings;
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
-import io.sluice.node.edge.call.CallMemory;
+import io.sluice.node.api.call.CallMemory;
 import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
 import io.sluice.node.edge.wire.shape.StructureShape;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.sluice.node.edge.call.CallMemory;
+import io.sluice.node.api.call.CallMemory;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Arrays;

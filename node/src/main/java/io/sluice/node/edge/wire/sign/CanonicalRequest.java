@@ -2,7 +2,7 @@ package io.sluice.node.edge.wire.sign;
 
 import com.linecorp.armeria.common.RequestHeaders;
 import io.netty.util.AsciiString;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.wire.sign;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.wire.sign;
 
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Validated;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.call.Validated;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.wire.sign;
 
-import io.sluice.node.edge.access.Identity;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.api.access.Identity;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.ApiFailure;
 import io.sluice.node.edge.keys.CachedKey;
 import io.sluice.node.edge.keys.KeyRing;
 import io.sluice.node.edge.keys.SigningKeys;

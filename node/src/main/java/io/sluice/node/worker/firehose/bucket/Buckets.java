@@ -1,6 +1,6 @@
 package io.sluice.node.worker.firehose.bucket;
 
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.sluice.node.worker.firehose.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

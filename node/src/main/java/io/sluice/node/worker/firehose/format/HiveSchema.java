@@ -1,6 +1,6 @@
 package io.sluice.node.worker.firehose.format;
 
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,7 +30,7 @@ public final class HiveSchema {
         TOKEN.matcher(text).results().forEach(token -> tokens.add(token.group()));
     }
 
-    /** Throws an {@link io.sluice.node.edge.call.ApiFailure} that says what is wrong. Every column may be null. */
+    /** Throws an {@link io.sluice.node.api.call.ApiFailure} that says what is wrong. Every column may be null. */
     public static MessageType parse(String text) {
         require(text.getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX, "it is longer than 16 KiB");
         HiveSchema parser = new HiveSchema(text);

@@ -3,7 +3,7 @@ package io.sluice.node.worker.firehose.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.worker.firehose.format.BadRecord;
 import io.sluice.node.worker.firehose.format.RecordJson;
 import io.sluice.node.worker.firehose.format.RecordRules;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
-import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.worker.firehose.format.BadRecord;
 import io.sluice.node.worker.firehose.format.JsonTimes;
 import io.sluice.node.worker.firehose.format.TimePattern;

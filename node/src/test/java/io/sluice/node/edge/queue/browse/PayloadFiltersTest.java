@@ -3,9 +3,9 @@ package io.sluice.node.edge.queue.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.resource.UserAttribute;
+import io.sluice.node.api.encryption.PayloadCipher;
+import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.message.UserAttribute;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.queue.browse.BrowseEntry;

@@ -13,6 +13,7 @@ import io.sluice.api.v1.ConsumeStart;
 import io.sluice.api.v1.ConsumeWithheld;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.node.api.queue.UnsettledMessages;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.edge.queue.FakeRouter;
 import io.sluice.node.edge.queue.QueueApi;

@@ -2,9 +2,9 @@ package io.sluice.node.edge.queue.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.edge.queue.QueueApi;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Receipt;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.MessageAttributeValue;
-import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Validated;
-import io.sluice.node.edge.resource.AttributeNumbers;
-import io.sluice.node.edge.resource.Digests;
-import io.sluice.node.edge.resource.MessageText;
-import io.sluice.node.edge.resource.UserAttribute;
+import io.sluice.node.api.call.ApiError;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.message.AttributeNumbers;
+import io.sluice.node.api.message.Digests;
+import io.sluice.node.api.message.MessageText;
+import io.sluice.node.api.message.UserAttribute;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.sluice.node.edge.queue.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.edge.queue.QueueApi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.api.stream.SequenceNumber;
 import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

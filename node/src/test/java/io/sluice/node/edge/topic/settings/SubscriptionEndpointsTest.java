@@ -3,10 +3,11 @@ package io.sluice.node.edge.topic.settings;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.api.v1.SubscribeRequest;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.topic.TopicArns;
 import io.sluice.node.cluster.memory.MemoryBudget;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.worker.outbound.AddressGuard;
 import io.sluice.node.worker.outbound.NoProviders;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.RequestHeadersBuilder;
-import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.edge.keys.TestKeys;
 import java.net.URI;
 import java.time.Duration;
@@ -107,7 +107,7 @@ final class VerifierTest {
         assertThat(verdict(signed(plain, "", early))).isEqualTo("shop");
         assertThat(refusal(signed(plain, "", late)))
                 .hasValue(new ApiError(
-                        io.sluice.node.edge.call.ErrorShape.REQUEST_EXPIRED,
+                        io.sluice.node.api.call.ErrorShape.REQUEST_EXPIRED,
                         "Signature expired: 20260301T115900Z is now earlier than 20260301T120000Z"));
     }
 

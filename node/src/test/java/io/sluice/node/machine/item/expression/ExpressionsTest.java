@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.model.item.ExpressionWrite;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemAction;

@@ -1,0 +1,24 @@
+package io.sluice.node.api.queue;
+
+/** The names of attributes that mean something to Sluice, and that links read or set. */
+public final class ReservedAttributes {
+    public static final String PREFIX = "sluice.";
+
+    // Message attributes, which a queue with extensions reads.
+    public static final String IDEMPOTENCY_KEY = PREFIX + "idempotencyKey";
+    public static final String DELIVER_AT = PREFIX + "deliverAt";
+
+    /**
+     * Like the next two, a system attribute of a copy. It names the message's source and content. The entry's own
+     * idempotency key is then its id at the source.
+     */
+    public static final String COPY_KEY = PREFIX + "copyKey";
+
+    /** A receive returns it too, unless it is the default. */
+    public static final String PRIORITY = PREFIX + "priority";
+
+    /** What is left of the lifetime, or 0 for no lifetime. A receive returns it too, if there is one. */
+    public static final String MILLIS_TO_LIVE = PREFIX + "millisToLive";
+
+    private ReservedAttributes() {}
+}

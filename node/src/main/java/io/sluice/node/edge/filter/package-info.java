@@ -1,5 +1,0 @@
-/** Filter policies of subscriptions: their grammar, limits and matching, as in Amazon SNS. */
-@NullMarked
-package io.sluice.node.edge.filter;
-
-import org.jspecify.annotations.NullMarked;
