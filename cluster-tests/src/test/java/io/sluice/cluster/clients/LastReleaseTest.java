@@ -42,7 +42,7 @@ final class LastReleaseTest {
             "(,|\n) +raftPort: \\d+",
             ""));
 
-    private static final Path ROOT = ForeignClient.root().getParent();
+    private static final Path ROOT = ForeignClient.root().resolve("..").normalize();
     private static final String INSTALLED = "last-release/";
 
     /** Below the installed clients, where Node.js finds ours. */
