@@ -14,8 +14,11 @@ public final class Golden {
 
     /** The directory of all of them. */
     public static Path resources() {
-        String root = System.getProperty("sluice.root", "..");
-        return Path.of(root).resolve("node/src/test/resources/golden");
+        return node().resolve("src/test/resources/golden");
+    }
+
+    static Path node() {
+        return Path.of(System.getProperty("sluice.root", ".."), "node");
     }
 
     static List<String> lines(Path path) {

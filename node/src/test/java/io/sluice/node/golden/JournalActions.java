@@ -168,8 +168,10 @@ record JournalActions(Function<String, ResourceId> ids) {
 
     private TabletCommand.Deliver deliver(ScriptLine line) {
         String group = line.find("group").orElse("");
+        String padding = ".".repeat(line.number("padding", 0));
         List<DeliveryItem> items = line.list("numbers").stream()
-                .map(number -> new DeliveryItem(Long.parseLong(number), ScriptLine.bytes("m" + number), group))
+                .map(number ->
+                        new DeliveryItem(Long.parseLong(number), ScriptLine.bytes("m" + number + padding), group))
                 .toList();
         List<Integer> all = IntStream.range(0, items.size()).boxed().toList();
         List<DeliveryTarget> targets = line.list("to").stream()

@@ -25,6 +25,9 @@ import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
+import io.sluice.node.state.stream.StreamTables;
+import io.sluice.record.v1.PipeHandlerRecord;
+import io.sluice.record.v1.PipeRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +71,9 @@ record LeaseActions(Function<String, ResourceId> ids) {
                     case "resource-update" ->
                         new ConsumerCommand.UpdateResource(
                                 id(), group(line), line.number("version", 1), Bytes.EMPTY, Optional.empty());
+                    case "queue-pipe" -> new ConsumerCommand.CreatePipe(queuePipe(line), List.of());
+                    case "pipe-pause" -> new ConsumerCommand.PausePipe(id(), group(line), true);
+                    case "pipe-report" -> new ConsumerCommand.ReportPipe(id(), group(line), line.text("error"));
                     case "plan" ->
                         new ConsumerCommand.PlanBatch(
                                 id(),
@@ -108,6 +114,18 @@ record LeaseActions(Function<String, ResourceId> ids) {
                         new ItemQuery.Scan(TABLE, item(line, "after"), List.of(), 0, 1, line.number("max", 100));
                     default -> null;
                 });
+    }
+
+    /** From the queue "t" to a handler. */
+    private Pipe queuePipe(ScriptLine line) {
+        PipeRecord pipe = PipeRecord.newBuilder()
+                .setFromQueue(true)
+                .setStream(id().value())
+                .setName(line.text("name"))
+                .setFilterPolicy(line.find("filter").orElse(""))
+                .setHandler(PipeHandlerRecord.getDefaultInstance())
+                .build();
+        return StreamTables.PIPES.rows().decode(pipe.toByteArray());
     }
 
     private static ResourceName resource(ScriptLine line) {

@@ -2,6 +2,7 @@ package io.sluice.node.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.model.Format;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ final class MachineScriptTest {
     }
 
     private static String played(Script script) {
-        Stage stage = new Stage();
+        Stage stage = new Stage(Format.NEWEST);
         return script.text(step -> stage.play(step.actions()));
     }
 }

@@ -144,7 +144,7 @@ final class Results {
     }
 
     private String receivedOne(QueueReply.ReceivedOne one) {
-        return "%s/%d '%s' sent %s first received %s%s%s"
+        return "%s/%d '%s' sent %s first received %s%s%s%s"
                 .formatted(
                         ScriptLine.sequence(one.sequence()),
                         one.lease(),
@@ -152,6 +152,7 @@ final class Results {
                         time(one.sentMillis()),
                         time(one.firstReceivedMillis()),
                         one.unseen() == 0 ? "" : " unseen " + one.unseen(),
+                        one.movedAs().map(id -> " moved as " + identity(id)).orElse(""),
                         one.origin().map(this::origin).orElse(""));
     }
 

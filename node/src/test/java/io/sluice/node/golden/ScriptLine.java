@@ -11,11 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
-/** One line of a script: a verb and its named values. */
+/** One line of a script: a verb and its named values. A value with blanks stands in single quotes. */
 record ScriptLine(String verb, Map<String, String> values) {
+    private static final Pattern WORD = Pattern.compile("[^ ']+('[^']*')?");
+
     static ScriptLine of(String text) {
-        List<String> words = Arrays.asList(text.trim().split(" +"));
+        List<String> words = WORD.matcher(text)
+                .results()
+                .map(word -> word.group().replace("'", ""))
+                .toList();
         SortedMap<String, String> values = new TreeMap<>();
         for (String word : words.subList(1, words.size())) {
             int equals = word.indexOf('=');

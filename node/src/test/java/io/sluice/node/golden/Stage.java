@@ -26,8 +26,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One replica on which a script is played. Lines of one step that carry commands are one log entry. It has the newest
- * format unless the script's first line is {@code begin format=1}.
+ * One replica on which a script is played. Lines of one step that carry commands are one log entry. A script can name
+ * another first format in its first line: {@code begin format=1}.
  */
 final class Stage {
     /** Log times are far from zero, as they are in life. */
@@ -38,11 +38,12 @@ final class Stage {
     private final SortedMap<ResourceId, String> names = new TreeMap<>();
     private final Actions actions = new Actions(this::queue);
     private final Results results = new Results(BEGIN_MILLIS, this::name);
-    private int firstFormat = Format.NEWEST;
-    private Machine machine = Machines.create(Stage::filter, firstFormat);
+    private int firstFormat;
+    private Machine machine;
     private long index;
 
-    Stage() {
+    Stage(int firstFormat) {
+        this.firstFormat = firstFormat;
         open();
     }
 
@@ -96,6 +97,12 @@ final class Stage {
                 result.add("applied " + store.read(machine::applied).index());
             }
             case "rows" -> store.read(AllRows::counts).forEach((table, count) -> result.add(table + " " + count));
+            case "stored" -> result.add(store.read(view -> RowActions.stored(scriptLine, view)));
+            case "fill-backlog" ->
+                store.write(tx -> {
+                    RowActions.fillBacklog(scriptLine, queue("t"), tx);
+                    return result.add("filled");
+                });
             case "levels", "hints" ->
                 store.read(view -> {
                     machine.hints(view, BEGIN_MILLIS, hint -> {
@@ -125,7 +132,9 @@ final class Stage {
         int request = scriptLine.number("request", 0);
         Command command = actions.command(scriptLine);
         for (int i = 0; i < scriptLine.number("repeat", 1); i++) {
-            RequestId id = request == 0 ? RequestId.NONE : new RequestId(1, (long) request + i);
+            RequestId id = request == 0
+                    ? RequestId.NONE
+                    : new RequestId(1, (long) request + i, 0, scriptLine.has("generated"));
             items.add(new Entry.Item(scriptLine.has("undo") ? id.undo() : id, command));
         }
     }
