@@ -60,7 +60,7 @@ final class LastReleaseTest {
      * @param files those of the release that no longer work
      * @param command of bash, in today's tree; it fails for each {@code $file}
      * @param refusal what it prints then
-     * @param step words of the upgrade notes, in their newest section
+     * @param step words of the upgrade notes, in the section of the newest version
      * @param pattern what the step replaces in the files
      */
     private record Break(
@@ -89,7 +89,7 @@ final class LastReleaseTest {
     @Test
     void eachListedBreakIsRealAndHasItsUpgradeStep() throws IOException {
         String newestNotes = Files.readString(ROOT.resolve("node/docs/upgrade-notes.md"))
-                .split("\n## ")[1]
+                .split("\n## (?=\\d)")[1]
                 .replaceAll("\\s+", " ");
         unpack(folder);
 
