@@ -78,7 +78,10 @@ public enum ApiOperation {
     DELETE_PIPE_RESOURCE(73),
     PUT_SCHEMA(74),
     RESTORE_QUEUE_RECORDS(75),
-    SET_QUOTA(76);
+    SET_QUOTA(76),
+
+    /** Every further operation. They are told apart by their actions, and need no number of their own. */
+    OTHER(127);
 
     /** The operation takes seven bits of a request id. */
     public static final int NUMBER_MAX = 127;

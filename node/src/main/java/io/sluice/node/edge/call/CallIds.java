@@ -76,13 +76,18 @@ public final class CallIds {
 
     /** The id of a call on a resource, from the request id that the caller chose. */
     public Validated<CallId> of(ApiCall call, String chosen, ApiOperation operation, ResourceName scope) {
-        return of(chosen, operation, scope.account(), scope.name())
+        return of(chosen, operation, scope.account(), named(call, operation, scope.name()))
                 .then(id -> withContent(id, call, chosen, operation, hash(scope)));
     }
 
     /** The id of a call that does not concern a resource. */
     public Validated<CallId> of(ApiCall call, String chosen, ApiOperation operation) {
-        return of(chosen, operation, "", "").then(id -> withContent(id, call, chosen, operation, 0));
+        return of(chosen, operation, "", named(call, operation, ""))
+                .then(id -> withContent(id, call, chosen, operation, 0));
+    }
+
+    private static String named(ApiCall call, ApiOperation operation, String resource) {
+        return operation == ApiOperation.OTHER ? call.action().name() + " " + resource : resource;
     }
 
     /** {@link String#hashCode} would be equal for ordinary names, such as jobs-an and jobs-c0. */

@@ -2,12 +2,17 @@ package io.sluice.node.edge.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.access.Caller;
+import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.api.call.ApiOperation;
 import io.sluice.node.api.call.Validated;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -59,6 +64,22 @@ final class CallIdsTest {
         assertThat(seen).hasSize(made);
         assertThat(id("order", ApiOperation.SEND_MESSAGE, JOBS))
                 .isNotEqualTo(id("order", ApiOperation.SEND_MESSAGE, MAIL));
+    }
+
+    @Test
+    void tellsOperationsWithoutANumberApartByTheirActions() {
+        assertThat(idOfOther("First")).isEqualTo(idOfOther("First")).isNotEqualTo(idOfOther("Second"));
+    }
+
+    private RequestId idOfOther(String operation) {
+        ApiCall call = new ApiCall(
+                0,
+                Caller.development(JOBS.account()),
+                Action.of(ResourceKind.QUEUE, operation),
+                Optional.empty(),
+                true,
+                MemoryBudget.ofHeap().open(JOBS.account()));
+        return ids.of(call, "order", ApiOperation.OTHER, JOBS).orThrow().only();
     }
 
     @Test
