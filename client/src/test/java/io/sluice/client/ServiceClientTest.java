@@ -11,6 +11,7 @@ import io.sluice.api.v1.AddTabletsRequest;
 import io.sluice.api.v1.AddTabletsResponse;
 import io.sluice.api.v1.AdminServiceGrpc;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,7 +38,7 @@ final class ServiceClientTest {
                 out.onCompleted();
             }
         };
-        server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(failsEveryOtherAttempt)
                 .build()
                 .start();

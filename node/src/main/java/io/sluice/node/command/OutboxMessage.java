@@ -13,11 +13,6 @@ public sealed interface OutboxMessage {
     int bytes();
 
     /**
-     * Lowest format version of the receiving tablet, see {@link Command#formatMin()}. The sending tablet may have a
-     * later one.
-     */
-
-    /**
      * A message on its way from one queue to another.
      *
      * @param from source queue, to which the message returns if it is refused
