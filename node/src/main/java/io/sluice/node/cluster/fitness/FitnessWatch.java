@@ -111,7 +111,7 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
         });
         unfitNodes = unfit;
         rule.check(new FitnessRule.Observations(members.voters(), reports, silent, diskFinding(), replicas(host)))
-                .forEach(action -> perform(action, statuses, silent, probes, host));
+                .forEach(action -> perform(action, silent, probes, host));
         logChange();
     }
 
@@ -153,12 +153,7 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
                 .toList();
     }
 
-    private void perform(
-            FitnessRule.Action action,
-            Map<NodeId, StatusResponse> statuses,
-            Set<NodeId> silent,
-            Probes probes,
-            RaftHost host) {
+    private void perform(FitnessRule.Action action, Set<NodeId> silent, Probes probes, RaftHost host) {
         if (action instanceof FitnessRule.Probe probe) {
             if (silent.contains(probe.node())) {
                 probes.disconnect(probe.node()); // forwarded calls may be waiting for a new connection
@@ -173,7 +168,6 @@ public final class FitnessWatch implements LeaderFitness, AutoCloseable {
     }
 
     private static Set<Traffic> connectionsToTest(FitnessRule.Probe probe) {
-
         return probe.withEntries() ? Set.of(Traffic.CONTROL, Traffic.ENTRIES) : Set.of(Traffic.CONTROL);
     }
 
