@@ -66,8 +66,15 @@ final class OlderReleasesTest {
             NodeProcess first = cluster.node(1);
             restart(first, Optional.empty());
             awaitAdvice(cluster, first, 503);
-            assertThat(new Operator(cluster).attempt("await-ready --timeout 3").output())
-                    .contains("not ready", ADVICE);
+            for (NodeProcess asked : List.of(first, cluster.node(2))) {
+                String endpoint = " --endpoints " + cluster.endpoint(asked).address();
+                assertThat(new Operator(cluster)
+                                .attempt("await-ready --timeout 5" + endpoint)
+                                .output())
+                        .contains("not ready", ADVICE);
+                assertThat(new Operator(cluster).attempt("status" + endpoint).output())
+                        .contains(ADVICE);
+            }
             await().atMost(Cluster.HEALTHY_WITHIN)
                     .until(() -> Files.readString(first.log()).contains(ADVICE));
             FaultRun.awaitProgress(load);

@@ -14,7 +14,6 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Reply;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
@@ -73,12 +72,12 @@ public final class ClusterAdministration implements Administration {
 
     @Override
     public CompletableFuture<ListNodesResponse> nodes(long deadlineNanos) {
-        return asCluster(router.describeForReport(deadlineNanos)).thenCombine(statusPoll.take(), this::nodes);
+        return clusterForReport(deadlineNanos).thenCombine(statusPoll.take(), this::nodes);
     }
 
     @Override
     public CompletableFuture<List<TabletStatus>> tablets(long deadlineNanos) {
-        return asCluster(router.describeForReport(deadlineNanos))
+        return clusterForReport(deadlineNanos)
                 .thenCombine(
                         statusPoll.take(),
                         (cluster, statuses) -> cluster.tablets().stream()
@@ -190,6 +189,14 @@ public final class ClusterAdministration implements Administration {
         return router.execute(TabletId.CATALOG, requestId, command, deadlineNanos, OptionalLong.empty());
     }
 
+    /** Beside nodes that are too old, this node would wait in vain for the catalog's leader. */
+    private CompletableFuture<CatalogReply.Cluster> clusterForReport(long deadlineNanos) {
+        Optional<String> advice = Statuses.tooOld(statusPoll.latest());
+        return advice.isPresent() && router.leaderOf(TabletId.CATALOG).isEmpty()
+                ? CompletableFuture.failedFuture(new Refusal(Reason.CONFLICT, advice.get()))
+                : asCluster(router.describeForReport(deadlineNanos));
+    }
+
     private CompletableFuture<CatalogReply.Cluster> cluster(long deadlineNanos) {
         return asCluster(router.query(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), deadlineNanos));
     }
@@ -275,7 +282,7 @@ public final class ClusterAdministration implements Administration {
             ReplicaReport known = report.orElseGet(ReplicaReport::getDefaultInstance);
             long lag = report.isPresent() ? Math.max(0, commit - known.getAppliedIndex()) : 0;
             // A lagging replica may not have applied the entry that raises the format.
-            format = Math.max(format, report.isPresent() ? Math.max(Format.FIRST, known.getFormat()) : 0);
+            format = Math.max(format, known.getFormat());
             replicas.add(ReplicaStatus.newBuilder()
                     .setNodeId(node.value())
                     .setReachable(report.isPresent())

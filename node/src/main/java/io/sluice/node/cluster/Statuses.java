@@ -1,5 +1,6 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
@@ -7,6 +8,7 @@ import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -55,6 +57,19 @@ public final class Statuses {
     /** An unfit node tells earlier releases that it warms up, although it does not. */
     public static boolean warmsUp(StatusResponse status) {
         return status.getWarmingUp() && unfitToLead(status).isEmpty();
+    }
+
+    /** Names the nodes whose release shares no Raft traffic with this one, and says what to do. */
+    public static Optional<String> tooOld(Map<NodeId, StatusResponse> statuses) {
+        List<NodeId> older = statuses.entrySet().stream()
+                .filter(node -> node.getValue().getFormat() < Format.LOWEST_SERVED)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return older.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the release on " + older + " is too old for a rolling upgrade:"
+                        + " stop all nodes, then start all with the new release");
     }
 
     /** Whether more than half of these voters run. */

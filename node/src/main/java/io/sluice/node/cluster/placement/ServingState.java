@@ -87,16 +87,7 @@ public record ServingState(
 
     /** Names the members whose release shares no Raft traffic with this one, and says what to do. */
     public Optional<String> olderNodes() {
-        List<NodeId> older = reachability.statuses().entrySet().stream()
-                .filter(member -> member.getValue().getFormat() < Format.LOWEST_SERVED)
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
-        return older.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "the release on " + older + " is too old for a rolling upgrade: stop all nodes, then start"
-                                + " all with the new release");
+        return Statuses.tooOld(reachability.statuses());
     }
 
     public StalledReplicas stalled() {

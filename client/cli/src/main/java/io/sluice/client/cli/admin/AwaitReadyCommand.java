@@ -76,9 +76,12 @@ public final class AwaitReadyCommand implements Callable<Integer> {
                     return ExitCode.OK;
                 }
                 seen = serves ? "warming up: " + String.join(", ", warming) : readiness.toString();
+            } catch (SluiceException.Rejected refusal) {
+                serves = false;
+                seen = String.valueOf(refusal.getMessage());
             } catch (SluiceException e) {
                 serves = false;
-                seen = found == null ? "no node answers yet" : "the state of the tablets is not available yet";
+                seen = found == null ? "no node answers yet" : withoutTablets(found);
             }
             if (!seen.equals(shown)) {
                 cluster.err().println(seen);
@@ -92,6 +95,10 @@ public final class AwaitReadyCommand implements Callable<Integer> {
             }
             TimeUnit.MILLISECONDS.sleep(LOOK.toMillis());
         }
+    }
+
+    private static String withoutTablets(ListNodesResponse nodes) {
+        return Readiness.isTooOld(nodes) ? Readiness.TOO_OLD : "the state of the tablets is not available yet";
     }
 
     private static void print(ListNodesResponse ready, Output out) {

@@ -10,16 +10,18 @@ import java.util.List;
  * nodes, or the required number of them, answer and hold their replicas.
  *
  * @param incomplete reachable nodes that lack replicas
- * @param tooOld nodes whose release shares no Raft traffic with that of other nodes
+ * @param tooOld whether a node runs a release before 0.4.0, which shares no Raft traffic with this one
  */
 public record Readiness(
-        int nodes, int nodesReachable, List<String> incomplete, int tablets, int tabletsLed, List<String> tooOld) {
+        int nodes, int nodesReachable, List<String> incomplete, int tablets, int tabletsLed, boolean tooOld) {
+    static final String TOO_OLD = "a node runs a release before 0.4.0, which is too old for a rolling upgrade:"
+            + " stop all nodes, then start all with the new release";
+
     /** The format of release 0.4.0. */
     private static final int ROLLING_FORMAT_MIN = 15;
 
     public Readiness {
         incomplete = List.copyOf(incomplete);
-        tooOld = List.copyOf(tooOld);
     }
 
     public static Readiness of(ListNodesResponse cluster, List<TabletStatus> tablets) {
@@ -37,15 +39,13 @@ public record Readiness(
                 (int) tablets.stream()
                         .filter(tablet -> !tablet.getLeaderNodeId().isEmpty())
                         .count(),
-                tooOld(cluster.getNodesList()));
+                isTooOld(cluster));
     }
 
-    private static List<String> tooOld(List<NodeStatus> nodes) {
-        boolean hasNewNode = nodes.stream().anyMatch(node -> node.getFormat() > ROLLING_FORMAT_MIN);
-        return nodes.stream()
-                .filter(node -> hasNewNode && node.getReachable() && node.getFormat() < ROLLING_FORMAT_MIN)
-                .map(NodeStatus::getNodeId)
-                .toList();
+    /** The first release reports no formats. */
+    static boolean isTooOld(ListNodesResponse cluster) {
+        return cluster.getNodesList().stream()
+                .anyMatch(node -> node.getReachable() && node.getFormat() < ROLLING_FORMAT_MIN);
     }
 
     /** Returns the ids of the nodes that still warm up. */
@@ -88,14 +88,13 @@ public record Readiness(
                 && nodesReachable - incomplete.size() >= reachableMin
                 && tablets > 1
                 && tabletsLed == tablets
-                && tooOld.isEmpty();
+                && !tooOld;
     }
 
     @Override
     public String toString() {
-        if (!tooOld.isEmpty()) {
-            return "the release on " + tooOld + " is too old for a rolling upgrade: stop all nodes, then start all"
-                    + " with the new release";
+        if (tooOld) {
+            return TOO_OLD;
         }
         return nodesReachable + " of " + nodes + " nodes reachable, " + tabletsLed + " of " + tablets
                 + " tablets have a leader"

@@ -49,6 +49,10 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         return cluster.call((client, out) -> {
             ListNodesResponse nodes = client.services().call(AdminServiceGrpc.getListNodesMethod());
+            if (Readiness.isTooOld(nodes)) {
+                cluster.err().println("sluice: " + Readiness.TOO_OLD);
+                return check ? ExitCode.CONDITION : ExitCode.ERROR;
+            }
             List<TabletStatus> tablets = client.services()
                     .call(AdminServiceGrpc.getListTabletsMethod())
                     .getTabletsList();
@@ -105,10 +109,17 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static String unfitNodes(ListNodesResponse cluster) {
         return cluster.getNodesList().stream()
-                .filter(node -> !node.getUnfitToLead().isEmpty())
-                .map(node -> "\n\n" + node.getNodeId() + " leads only where no other node can, because "
-                        + node.getUnfitToLead())
+                .filter(node -> !unfitToLead(node).isEmpty())
+                .map(node ->
+                        "\n\n" + node.getNodeId() + " leads only where no other node can, because " + unfitToLead(node))
                 .collect(Collectors.joining());
+    }
+
+    /** Release 0.4.0 reports only slow disks. */
+    private static String unfitToLead(NodeStatus node) {
+        return node.getUnfitToLead().isEmpty() && !node.getSlowDisk().isEmpty()
+                ? "its disk is slow: " + node.getSlowDisk()
+                : node.getUnfitToLead();
     }
 
     private static String freeSpace(ListNodesResponse cluster) {
@@ -269,7 +280,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("format", node.getFormat());
         object.put("clock_difference_ms", node.getClockDifferenceMillis());
         object.put("slow_disk", node.getSlowDisk());
-        object.put("unfit_to_lead", node.getUnfitToLead());
+        object.put("unfit_to_lead", unfitToLead(node));
         object.put("garbage_bytes", node.getGarbageBytes());
         object.put("disk_free_bytes", node.getDiskFreeBytes());
         object.put("disk_bytes", node.getDiskBytes());
