@@ -64,16 +64,16 @@ public final class FormatDuty {
         if (behind.isEmpty()) {
             return;
         }
-        int understood = wanted == decided
-                ? decided
-                : Math.max(
-                        decided,
-                        Math.min(
-                                wanted,
-                                understoodByAll(members.all(), statusPoll.take().join())));
+        Map<NodeId, StatusResponse> statuses =
+                wanted == decided ? statusPoll.latest() : statusPoll.take().join();
+        int understood = Math.max(decided, Math.min(wanted, understoodByAll(members.all(), statuses)));
+        if (understood < Format.LOWEST_SERVED) {
+            return;
+        }
         for (TabletId tablet : below(understood)) {
-            // A tablet that is being created has no leader yet; the next round raises it.
-            if (router.leaderOf(tablet).isPresent() && !router.unavailable().contains(tablet)) {
+            // A new tablet has no leader yet, and a silent leader may be too old. A later round raises those.
+            if (router.leaderOf(tablet).filter(statuses::containsKey).isPresent()
+                    && !router.unavailable().contains(tablet)) {
                 LOG.info(
                         "upgrading the data format tablet={} from={} to={}", tablet, router.format(tablet), understood);
                 raise(tablet, understood);
@@ -90,12 +90,12 @@ public final class FormatDuty {
                 .toList();
     }
 
-    /** The newest format that every member supports; {@link Format#FIRST} while a member does not answer. */
+    /** The newest format that every member supports. One that does not answer may run the last release. */
     static int understoodByAll(Collection<NodeId> members, Map<NodeId, StatusResponse> statuses) {
         return members.stream()
                 .mapToInt(node -> {
                     StatusResponse status = statuses.get(node);
-                    return status == null ? Format.FIRST : Math.max(Format.FIRST, status.getFormat());
+                    return status == null ? Format.LOWEST_SERVED : Math.max(Format.FIRST, status.getFormat());
                 })
                 .reduce(Format.NEWEST, Math::min);
     }

@@ -30,9 +30,9 @@ final class FormatDutyTest {
     }
 
     @Test
-    void aMemberThatDoesNotAnswerMayRunTheFirstRelease() {
+    void aMemberThatDoesNotAnswerMayRunTheLastRelease() {
         assertThat(FormatDuty.understoodByAll(MEMBERS, Map.of(ONE, says(Format.NEWEST))))
-                .isEqualTo(Format.FIRST);
+                .isEqualTo(Format.LOWEST_SERVED);
     }
 
     private static StatusResponse says(int format) {
