@@ -1,22 +1,23 @@
 package io.sluice.node.worker.outbound;
 
+import com.google.common.io.ByteStreams;
 import com.linecorp.armeria.client.UnprocessedRequestException;
-import com.linecorp.armeria.common.ContentTooLargeException;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.TimeoutException;
-import com.linecorp.armeria.common.encoding.StreamDecoder;
-import com.linecorp.armeria.common.encoding.StreamDecoderFactory;
-import com.linecorp.armeria.common.util.SafeCloseable;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.handler.codec.compression.DecompressionException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
@@ -108,39 +109,40 @@ final class ResponseReader implements Subscriber<HttpObject> {
     }
 
     private void end(HttpResult.End end, String problem) {
-        try {
-            end(end, problem, text());
-        } catch (DecompressionException | ContentTooLargeException unreadable) {
-            if (end == HttpResult.End.COMPLETE) {
-                end(HttpResult.End.BROKEN, "answered with a compressed body that is damaged or too large", "");
-            } else {
-                end(end, problem, "");
-            }
+        String encoding =
+                headers.map(given -> given.get("content-encoding", "")).orElse("");
+        if (body.size() == 0 || !(encoding.equals("gzip") || encoding.equals("deflate"))) {
+            end(end, problem, body);
+            return;
+        }
+        ByteArrayOutputStream unpacked = new ByteArrayOutputStream();
+        if (unpack(encoding, unpacked) || end != HttpResult.End.COMPLETE) {
+            end(end, problem, unpacked);
+        } else {
+            // What was not read may name the messages that have failed.
+            end(HttpResult.End.BROKEN, "answered with a compressed body that is damaged or too large", unpacked);
         }
     }
 
-    private void end(HttpResult.End end, String problem, String text) {
+    private void end(HttpResult.End end, String problem, ByteArrayOutputStream text) {
         result.complete(new HttpResult(
                 end,
                 headers.map(given -> given.status().code()).orElse(0),
-                text,
+                text.toString(StandardCharsets.UTF_8),
                 problem,
                 headers.filter(given -> given.contains("x-amz-function-error")).isPresent(),
                 headers.map(ResponseReader::retryAfterMillis).orElse(0L),
                 cause));
     }
 
-    private String text() {
-        String encoding =
-                headers.map(given -> given.get("content-encoding", "")).orElse("");
-        if (!encoding.equals("gzip") && !encoding.equals("deflate")) {
-            return body.toString(StandardCharsets.UTF_8);
-        }
-        StreamDecoder decoder = (encoding.equals("gzip") ? StreamDecoderFactory.gzip() : StreamDecoderFactory.deflate())
-                .newDecoder(UnpooledByteBufAllocator.DEFAULT, bodyBytesMax);
-        try (SafeCloseable _ = () -> decoder.finish().close();
-                HttpData unpacked = decoder.decode(HttpData.wrap(body.toByteArray()))) {
-            return unpacked.toStringUtf8();
+    /** Unpacks as much of the body as can be read and fits the limit, and tells whether that was all. */
+    private boolean unpack(String encoding, OutputStream out) {
+        InputStream packed = new ByteArrayInputStream(body.toByteArray());
+        try (InputStream in = encoding.equals("gzip") ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
+            ByteStreams.limit(in, bodyBytesMax).transferTo(out);
+            return in.read() < 0;
+        } catch (IOException damaged) {
+            return false;
         }
     }
 

@@ -105,7 +105,7 @@ final class ResponseReaderTest {
         }
 
         assertThat(call.result().join().end()).isEqualTo(end);
-        assertThat(call.result().join().body()).isEqualTo(beyond == 0 ? body : "");
+        assertThat(call.result().join().body()).isEqualTo(body.substring(0, body.length() - beyond));
     }
 
     @Test
