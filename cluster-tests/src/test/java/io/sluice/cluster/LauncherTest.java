@@ -159,12 +159,13 @@ final class LauncherTest {
             "$sluice" queue create words
             "$sluice" send words $'gr\\xc3\\xbcn \\xf0\\x9f\\x98\\x80'
             "$sluice" send words $'gr\\xfcn' || echo "refused with $?"
+            "$sluice" send words $'typed \\xef\\xbf\\xbd'
             "$sluice" receive words --max 10 --wait 5 --delete
             """);
 
         assertThat(result.output())
-                .contains("grün 😀", "the command line is not UTF-8", "refused with 2")
-                .doesNotContain("\uFFFD");
+                .contains("grün 😀", "typed \uFFFD", "the command line is not UTF-8", "refused with 2")
+                .doesNotContain("gr\uFFFD");
     }
 
     @Test

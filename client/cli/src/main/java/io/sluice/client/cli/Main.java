@@ -47,8 +47,11 @@ import io.sluice.client.cli.support.UsageErrors;
 import io.sluice.client.cli.topic.TopicCommands;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,8 +179,7 @@ public final class Main implements Runnable {
 
     /** Runs a command with these environment variables, and returns its exit code: never 0 if its output failed. */
     public static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... args) {
-        // The launcher makes Java decode the arguments as UTF-8, and Java replaces the bytes that are not.
-        if (String.join(" ", args).contains("\uFFFD")) {
+        if (hasReplacedBytes(args)) {
             err.println("sluice: the command line is not UTF-8; save the text as UTF-8 in a file, and pass @FILE");
             return ExitCode.USAGE;
         }
@@ -197,6 +199,17 @@ public final class Main implements Runnable {
             return ExitCode.ERROR;
         }
         return code;
+    }
+
+    /** The launcher makes Java decode the arguments as UTF-8. Java replaces other bytes with a valid character. */
+    private static boolean hasReplacedBytes(String... args) {
+        String decoded = String.join("\0", args) + "\0";
+        try {
+            return decoded.contains("\uFFFD")
+                    && !Files.readString(Path.of("/proc/self/cmdline")).endsWith(decoded);
+        } catch (IOException notText) {
+            return true;
+        }
     }
 
     /**
