@@ -59,9 +59,20 @@ tokenFile: /run/sluice/kubernetes/token
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  # Up to 0.4.0 it had no suffix. So a pod that restarts during an upgrade or a rollback keeps the file of its release.
   name: {{ include "sluice.name" . }}-settings
   labels: {{ include "sluice.labels" . }}
 data:
   node.yaml: |
     {{- include "sluice.settings" . | nindent 4 }}
+{{- /* Pods of 0.4.0 need their own file if they restart during the upgrade. The next upgrade deletes it. */}}
+{{- if not (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-settings" (include "sluice.name" .))) }}
+{{- with (lookup "v1" "ConfigMap" .Release.Namespace (include "sluice.name" .)).data }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "sluice.name" $ }}
+  labels: {{ include "sluice.labels" $ }}
+data: {{ toJson . }}
+{{- end }}
+{{- end }}
