@@ -139,7 +139,7 @@ public sealed interface QueueReply extends Reply {
      * The received messages, if any, and why there are not more.
      *
      * @param omitted further leased messages, whose payloads did not fit; {@link QueueQuery.ReadLeased} reads them
-     * @param nextReadBytes the payloads that such a read of all omitted messages returns; 0 from earlier releases
+     * @param nextReadBytes the payloads that such a read of all omitted messages returns
      */
     record Received(
             List<ReceivedOne> messages,

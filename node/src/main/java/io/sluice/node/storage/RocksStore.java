@@ -241,16 +241,6 @@ public final class RocksStore implements AutoCloseable {
         });
     }
 
-    /** Approximate size in memory and on disk in bytes. */
-    public long approximateBytes() {
-        StoreStats stats = stats();
-        return stats.overlayBytes()
-                + stats.memtableBytes()
-                + stats.sstBytes()
-                + stats.blobBytes()
-                + stats.segmentBytes();
-    }
-
     /** Statistics for metrics. Does not wait for entries. */
     public StoreStats stats() {
         return held(closeLock.readLock(), () -> {

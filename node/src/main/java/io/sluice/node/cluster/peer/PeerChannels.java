@@ -45,7 +45,7 @@ public final class PeerChannels implements AutoCloseable {
     /** Closes the channels to former members and former addresses. */
     public void closeOutdated() {
         channels.forEach((node, channel) -> {
-            if (!members.all().contains(node) || !channel.address().equals(members.address(node))) {
+            if (!members.all().contains(node) || !channel.address().isSameAs(members.address(node))) {
                 channels.remove(node);
                 channel.close();
             }
