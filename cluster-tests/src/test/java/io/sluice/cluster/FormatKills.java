@@ -33,7 +33,7 @@ record FormatKills(Cluster cluster) {
                 .pollInterval(AT_ONCE)
                 .until(() -> {
                     for (NodeProcess node : nodes) {
-                        if (log(node).indexOf("upgrading the data format", printed.get(node)) >= 0) {
+                        if (log(node).indexOf("upgrading the data format", printed.getOrDefault(node, 0)) >= 0) {
                             return true;
                         }
                     }

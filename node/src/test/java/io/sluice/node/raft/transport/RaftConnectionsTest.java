@@ -11,6 +11,7 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.PeerPort;
 import io.sluice.node.raft.api.RaftConfig;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,7 +177,7 @@ final class RaftConnectionsTest {
 
     @Test
     void aPeerPortThatSpeaksOnlyGrpcGetsNoRequestUntilItsNodeIsUpgraded() throws IOException {
-        Server old = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        Server old = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .build()
                 .start();
         open(old::shutdownNow);

@@ -55,7 +55,7 @@ final class HandlerRuleTest {
         but not with another status             | a=500 b=200 35*500 c=200 a=504   | POSTPONED           | 30000
         nor while the handler is down           | a=500 b=200 35*500 a=500         | POSTPONED           | 30000
         a failing URL beside another uses none  | other 3*500                      | RETURNED            | 0
-            """)
+        """)
     void decidesWhatBecomesOfTheItems(String claim, String steps, String results, long holdMillis) {
         run(steps);
 
@@ -83,7 +83,7 @@ final class HandlerRuleTest {
         and ends after five minutes             | a=503+900                | 300000   | 8
         each success adds a call                | 3*500 3*200              | 0        | 4
         up to the concurrency                   | 3*500 20*200             | 0        | 8
-            """)
+        """)
     void decidesHowOftenTheUrlIsCalled(String claim, String steps, long pauseMillis, int calls) {
         run(steps);
 
@@ -103,7 +103,7 @@ final class HandlerRuleTest {
         a refused item is sent alone   | abc=503            | abc   | 1
         one listed item halves nothing | abc=-b             | abc   | 3
         a delivered item is forgotten  | ab=500 a=200 b=200 | ab    | 2
-            """)
+        """)
     void decidesWhichItemsShareACall(String claim, String steps, String batch, int sent) {
         run(steps);
 

@@ -11,6 +11,7 @@ import io.sluice.api.v1.ListAccessKeysRequest;
 import io.sluice.api.v1.ListAccessKeysResponse;
 import io.sluice.client.SluiceClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +30,7 @@ final class KeyCommandsTest {
                 out.onCompleted();
             }
         };
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(node)
                 .build()
                 .start();
