@@ -72,8 +72,9 @@ record TableOperations(ItemRouting routing) {
                         ApiOperation.DELETE_TABLE,
                         request.getRequestId(),
                         new ItemCommand.DeleteTable(ItemRouting.stored(call, name)))
-                .thenApply(reply -> DeleteTableResponse.newBuilder()
-                        .setTableDescription(shown(call, name, reply).setTableStatus("DELETING"))
+                .thenApply(reply -> new ItemReply.Configured(((ItemReply.Described) reply).table(), TableSettings.NONE))
+                .thenApply(deleted -> DeleteTableResponse.newBuilder()
+                        .setTableDescription(shown(call, name, deleted).setTableStatus("DELETING"))
                         .build());
     }
 
