@@ -67,22 +67,16 @@ final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
                     .setUptimeMillis(node.uptimeMillis())
                     .setTabletsHeld(2)
                     .setVersion("1")
+                    .setFormat(cluster.format())
                     .setMemberState("ACTIVE")
                     .setDiskBytes(FakeCluster.DISK_BYTES)
                     .setDiskFreeBytes(cluster.diskFreeBytes())
                     .setSlowDisk(cluster.hasSlowDisk(node) ? "a sync took 400 ms" : "")
-                    .setUnfitToLead(unfitToLead(node))
+                    .setUnfitToLead(cluster.hasBadNetwork(node) ? "probes to n1 fail" : "")
                     .setClockDifferenceMillis(node.id().equals("n2") ? 3_600_000 : 2));
         }
         out.onNext(response.build());
         out.onCompleted();
-    }
-
-    private String unfitToLead(FakeNode node) {
-        if (cluster.hasBadNetwork(node)) {
-            return "probes to n1 fail";
-        }
-        return cluster.hasSlowDisk(node) ? "its disk is slow: a sync took 400 ms" : "";
     }
 
     @Override

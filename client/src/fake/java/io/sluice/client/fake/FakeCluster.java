@@ -49,6 +49,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile @Nullable FakeNode withSlowDisk;
     private volatile @Nullable FakeNode withBadNetwork;
     private volatile long diskFreeBytes = DISK_BYTES;
+    private volatile int format = 15;
     private volatile int maxCreditOpen;
 
     private volatile ReplicaVerdict verdict = ReplicaVerdict.REPLICA_VERDICT_EQUAL;
@@ -164,6 +165,15 @@ public final class FakeCluster implements AutoCloseable {
 
     long diskFreeBytes() {
         return diskFreeBytes;
+    }
+
+    /** Sets the newest format that the nodes report. At first it is that of release 0.4.0. */
+    public void format(int newest) {
+        format = newest;
+    }
+
+    int format() {
+        return format;
     }
 
     boolean hasBadNetwork(FakeNode node) {

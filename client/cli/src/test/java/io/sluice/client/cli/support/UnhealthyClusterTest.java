@@ -6,9 +6,12 @@ import io.sluice.api.v1.ReplicaVerdict;
 import io.sluice.client.cli.Terminal;
 import io.sluice.client.cli.Terminal.Ended;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What {@code status}, {@code await-ready} and {@code compare} make of faults that a shared cluster of real nodes
@@ -90,6 +93,17 @@ final class UnhealthyClusterTest {
                         .at("/nodes/1/unfit_to_lead")
                         .asText())
                 .isEqualTo("probes to n1 fail");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void anOlderReleaseIsToldToStopAllNodes(int format) {
+        terminal.cluster().format(format);
+
+        for (Ended ended : List.of(terminal.run("status"), terminal.run("await-ready", "--timeout", "0"))) {
+            assertThat(ended.code()).isEqualTo(ExitCode.ERROR);
+            assertThat(ended.err()).contains("too old for a rolling upgrade: stop all nodes");
+        }
     }
 
     @Test
