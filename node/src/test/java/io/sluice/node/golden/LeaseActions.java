@@ -81,14 +81,7 @@ record LeaseActions(Function<String, ResourceId> ids) {
                                 line.number("member", 0),
                                 Stage.BEGIN_MILLIS + line.number("fence", 0),
                                 0,
-                                new BatchPlan(
-                                        line.number("first", 1),
-                                        line.number("end", 0),
-                                        0,
-                                        0,
-                                        line.number("version", 1),
-                                        "",
-                                        0));
+                                plan(line));
                     case "trim-delivered" -> new StreamCommand.TrimDelivered(id(), 0, line.number("before", 0));
                     case "seal" -> new StreamCommand.Seal(id(), line.number("millis", 0));
                     case "table-create" ->
@@ -102,6 +95,10 @@ record LeaseActions(Function<String, ResourceId> ids) {
                                 true);
                     default -> null;
                 });
+    }
+
+    private static BatchPlan plan(ScriptLine line) {
+        return new BatchPlan(line.number("first", 1), line.number("end", 0), 0, 0, line.number("version", 1), "", 0);
     }
 
     Optional<Query> query(ScriptLine line) {

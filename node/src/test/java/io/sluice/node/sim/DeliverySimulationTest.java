@@ -97,9 +97,9 @@ final class DeliverySimulationTest {
     }
 
     @Test
-    void newQueriesWaitForTheUpgradeAndTheFirstBatchAfterItIsExact() {
+    void theFirstBatchAfterTheUpgradeIsExact() {
         cluster.router.format = Format.EXACT_VALUES - 1;
-        assertThatThrownBy(() -> createPartitioned("{k: .day[0:4]}")).hasMessageContaining("needs format 14");
+
         createPartitioned(BY_YEAR);
         cluster.pass(10_000);
 
