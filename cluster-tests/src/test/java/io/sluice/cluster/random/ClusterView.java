@@ -2,7 +2,9 @@ package io.sluice.cluster.random;
 
 import com.google.common.collect.Sets;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.peer.v1.PeerServiceGrpc;
@@ -51,7 +53,11 @@ final class ClusterView implements AutoCloseable {
     }
 
     private void ask(String node, Endpoint peer) {
-        var stub = PeerServiceGrpc.newBlockingStub(peer.channel()).withDeadlineAfter(Duration.ofSeconds(5));
+        Metadata addressee = new Metadata();
+        addressee.put(Metadata.Key.of("sluice-to", Metadata.ASCII_STRING_MARSHALLER), node);
+        var stub = PeerServiceGrpc.newBlockingStub(peer.channel())
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(addressee))
+                .withDeadlineAfter(Duration.ofSeconds(5));
         try {
             StatusResponse status = stub.status(StatusRequest.getDefaultInstance());
             statuses.put(node, status);
