@@ -129,7 +129,13 @@ public final class FaultyProxy implements AutoCloseable {
         @Override
         public void sendMessageBatch(
                 SendMessageBatchRequest request, StreamObserver<SendMessageBatchResponse> observer) {
-            pass(observer, () -> good().sendMessageBatch(request));
+            SendMessageBatchRequest.Builder passed = request.toBuilder();
+            if (lie == InjectedFault.FORGET_DEDUPLICATION) {
+                for (var entry : passed.getEntriesBuilderList()) {
+                    entry.setMessageDeduplicationId(entry.getMessageDeduplicationId() + "-" + calls.incrementAndGet());
+                }
+            }
+            pass(observer, () -> good().sendMessageBatch(passed.build()));
         }
 
         @Override
