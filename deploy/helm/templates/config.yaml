@@ -64,8 +64,7 @@ metadata:
 data:
   node.yaml: |
     {{- include "sluice.settings" . | nindent 4 }}
-{{- /* Pods of 0.4.0 need their own file if they restart during the upgrade. The next upgrade deletes it. */}}
-{{- if not (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-settings" (include "sluice.name" .))) }}
+{{- /* Pods of 0.4.0 need their own file if they restart during the upgrade. */}}
 {{- with (lookup "v1" "ConfigMap" .Release.Namespace (include "sluice.name" .)).data }}
 ---
 apiVersion: v1
@@ -74,5 +73,4 @@ metadata:
   name: {{ include "sluice.name" $ }}
   labels: {{ include "sluice.labels" $ }}
 data: {{ toJson . }}
-{{- end }}
 {{- end }}

@@ -69,6 +69,8 @@ def install_upgrade_grow_and_roll(shop: Release) -> None:
     shop.await_rollout()
     assert all_active(shop, 5) and shop.kubelet.starts == starts + 2
     assert all(f"zone-{zone}" in shop.sluice("status", "-o", "json") for zone in "abc")
+    former = shop.api.call("GET", "/api/v1/namespaces/default/configmaps/shop")
+    assert "raftPort" in former["data"]["node.yaml"], "a pod of the released chart could not restart"
     passed("it has grown to five pods in three zones")
 
     upgrade(shop, podAnnotations={"restarted": "once"})
