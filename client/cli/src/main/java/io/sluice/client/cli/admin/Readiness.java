@@ -15,7 +15,8 @@ import java.util.List;
 public record Readiness(
         int nodes, int nodesReachable, List<String> incomplete, int tablets, int tabletsLed, boolean tooOld) {
     static final String TOO_OLD = "a node runs a release before 0.4.0, which is too old for a rolling upgrade:"
-            + " stop all nodes, then start all with the new release";
+            + " stop all nodes, then start all with the new release;"
+            + " or roll to 0.4.0 first, with the command line of that release";
 
     /** The format of release 0.4.0. */
     private static final int ROLLING_FORMAT_MIN = 15;

@@ -50,6 +50,9 @@ public final class StatusCommand implements Callable<Integer> {
         return cluster.call((client, out) -> {
             ListNodesResponse nodes = client.services().call(AdminServiceGrpc.getListNodesMethod());
             if (Readiness.isTooOld(nodes)) {
+                out.print(
+                        () -> Map.of("ready", false, "nodes", objects(nodes)),
+                        () -> nodes(nodes, Readiness.of(nodes, List.of())));
                 cluster.err().println("sluice: " + Readiness.TOO_OLD);
                 return check ? ExitCode.CONDITION : ExitCode.ERROR;
             }
@@ -253,9 +256,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("cluster_id", cluster.getClusterId());
         object.put("aws_access", cluster.getAwsAccess());
         object.put("ready", Readiness.of(cluster, tablets).ready());
-        object.put(
-                "nodes",
-                cluster.getNodesList().stream().map(StatusCommand::object).toList());
+        object.put("nodes", objects(cluster));
         object.put("paused_by_restore", pausedByRestore);
         object.put("warming_up", Readiness.warmingUp(cluster));
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
@@ -263,6 +264,10 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("encryption_keys", EncryptionCommands.objects(keys));
         object.put("tier", TierCommands.object(tier));
         return object;
+    }
+
+    private static List<Map<String, Object>> objects(ListNodesResponse cluster) {
+        return cluster.getNodesList().stream().map(StatusCommand::object).toList();
     }
 
     private static Map<String, Object> object(NodeStatus node) {

@@ -104,6 +104,7 @@ final class UnhealthyClusterTest {
             assertThat(ended.code()).isEqualTo(ExitCode.ERROR);
             assertThat(ended.err()).contains("too old for a rolling upgrade: stop all nodes");
         }
+        assertThat(terminal.run("status").out()).contains("VERSION").containsPattern("n2 +up");
     }
 
     @Test
