@@ -26,10 +26,10 @@ public record Footprint(long heapBytes, long outsideBytes, long residentBytes) {
     /**
      * A generation in {@code jcmd GC.heap_info}, and the addresses where it begins and where what is reserved for it
      * ends: {@code total 76288K, used 22938K [0xe8000000, 0xed400000, 0xf0000000)}. JDK 25 begins it at the line's
-     * start.
+     * start, and gives two totals for G1.
      */
     private static final Pattern GENERATION = Pattern.compile(
-            "(?m)^ ?[\\w-]+(?: heap)? +total \\d+K, used \\d+K +\\[0x(\\p{XDigit}+),.*? 0x(\\p{XDigit}+)\\)");
+            "(?m)^ ?[\\w-]+(?: heap)? +total .*K, used \\d+K +\\[0x(\\p{XDigit}+),.*? 0x(\\p{XDigit}+)\\)");
 
     private static final Pattern MAPPING = Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) .*");
     private static final Pattern RESIDENT = Pattern.compile("Rss: +(\\d+) kB");

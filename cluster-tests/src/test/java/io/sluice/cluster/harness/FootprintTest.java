@@ -41,6 +41,11 @@ final class FootprintTest {
              garbage-first heap   total 524288K, used 280380K [0x00000000e0000000, 0x0000000100000000)
               region size 1024K, 2 young (2048K), 0 survivors (0K)
             """;
+    private static final String G1_OF_JDK_25 = """
+            garbage-first heap   total reserved 524288K, committed 71680K, used 30724K \
+            [0x00000000e0000000, 0x0000000100000000)
+             region size 1024K, 1 young (1024K), 0 survivors (0K)
+            """;
     private static final List<String> MAPPINGS = List.of(
             "dfff0000-e0000000 rw-p 00000000 00:00 0 ",
             "Rss:                   1 kB",
@@ -60,7 +65,7 @@ final class FootprintTest {
     void whatIsBesideTheHeapIsTheProcessWithoutIt() {
         Footprint expected = new Footprint(123_456_789, 321L << 10, 300_321L << 10);
 
-        for (String heap : List.of(JDK_17, JDK_25, G1)) {
+        for (String heap : List.of(JDK_17, JDK_25, G1, G1_OF_JDK_25)) {
             assertThat(Footprint.of(OBJECTS, heap, MAPPINGS)).as(heap).isEqualTo(expected);
         }
         assertThat(expected.neededBytes()).isEqualTo(123_456_789 + (321L << 10));
