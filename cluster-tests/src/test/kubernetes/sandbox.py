@@ -33,6 +33,8 @@ class Sandbox:
         mounts = {mount["mountPath"]: self._volumes[mount["name"]] for mount in container["volumeMounts"]}
         for path in "/dev", *mounts:
             (self._root / path[1:]).mkdir(parents=True, exist_ok=True)
+        if container["image"].endswith(":0.4.0"):  # today's image, with the node of that release
+            mounts["/opt/sluice/lib/node"] = self._root.parent / "released-node"
         user = self._pod["spec"]["securityContext"]["runAsUser"]
         variables = self._image["env"] + [f"{one['name']}={self._value(one)}" for one in container.get("env", [])]
         script = [

@@ -1,7 +1,8 @@
 """The life of a Helm release, by the steps of kubernetes.md: scenario.py PACKAGES OLD_CHART SENDERS
 
-PACKAGES has the chart, and the image unpacked in `bundle`. SENDERS is a JSON object of commands. Needs root, and must
-be process 1 of new network, mount and process namespaces, so that all it starts ends with it.
+PACKAGES has the chart, and the image unpacked in `bundle`, with the jars of the last release in
+`bundle/released-node`. SENDERS is a JSON object of commands. Needs root, and must be process 1 of new network, mount
+and process namespaces, so that all it starts ends with it.
 """
 
 import base64

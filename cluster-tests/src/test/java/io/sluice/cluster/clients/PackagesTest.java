@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Prerequisites;
+import io.sluice.cluster.harness.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,8 @@ final class PackagesTest {
     void theChartIsUpgradedGrownShrunkAndRestoredOnKubernetes() throws IOException {
         Path programs = Tools.path("kubernetes/bin");
         inPackages("git -C " + ForeignClient.root().getParent() + " archive dafe78f4 deploy/helm | tar -x");
+        inPackages("cp -rL " + Release.newest().node().getParent() + " bundle/released-node");
+        inPackages("chmod -R a+rX bundle/released-node");
         Map<String, List<String>> senders = Map.of(
                 "python", List.of("python3", TESTS + "/python/paced_sender.py"),
                 "javascript", List.of("node", TESTS + "/node/paced_sender.mjs"),
