@@ -33,8 +33,9 @@ class Sandbox:
         mounts = {mount["mountPath"]: self._volumes[mount["name"]] for mount in container["volumeMounts"]}
         for path in "/dev", *mounts:
             (self._root / path[1:]).mkdir(parents=True, exist_ok=True)
-        if container["image"].endswith(":0.4.0"):  # today's image, with the node of that release
-            mounts["/opt/sluice/lib/node"] = self._root.parent / "released-node"
+        released_node = self._root.parent / f"node-{container['image'].rpartition(':')[2]}"
+        if released_node.exists():  # today's image, with the node of the release that the tag names
+            mounts["/opt/sluice/lib/node"] = released_node
         user = self._pod["spec"]["securityContext"]["runAsUser"]
         variables = self._image["env"] + [f"{one['name']}={self._value(one)}" for one in container.get("env", [])]
         script = [

@@ -1,7 +1,7 @@
 """The life of a Helm release, by the steps of kubernetes.md: scenario.py PACKAGES OLD_CHART SENDERS
 
 PACKAGES has the chart, and the image unpacked in `bundle`, with the jars of the last release in
-`bundle/released-node`. SENDERS is a JSON object of commands. Needs root, and must be process 1 of new network, mount
+`bundle/node-VERSION`. SENDERS is a JSON object of commands. Needs root, and must be process 1 of new network, mount
 and process namespaces, so that all it starts ends with it.
 """
 
@@ -59,6 +59,7 @@ def install_upgrade_grow_and_roll(shop: Release) -> None:
     login = {"serviceAccountLogin": {"enabled": True}, "config": {"access": {"issuers": issuers}}}
     upgrade(shop, zoneFromNode=True, jvmOptions=SMALL_JVM, backup=BACKUP, **login)
     shop.await_rollout()
+    shop.sluice("cluster", "finalize")
     refused("tlsSecretName", shop, tlsSecretName="tls")
     refused("backup.location", shop, backup={"location": "/tmp/shop"})
     # The released chart's pods stop while the service still leads calls to them.

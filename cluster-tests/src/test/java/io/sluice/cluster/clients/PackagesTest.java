@@ -56,9 +56,10 @@ final class PackagesTest {
     @Test
     void theChartIsUpgradedGrownShrunkAndRestoredOnKubernetes() throws IOException {
         Path programs = Tools.path("kubernetes/bin");
-        inPackages("git -C " + ForeignClient.root().getParent() + " archive dafe78f4 deploy/helm | tar -x");
-        inPackages("cp -rL " + Release.newest().node().getParent() + " bundle/released-node");
-        inPackages("chmod -R a+rX bundle/released-node");
+        Release.newest().unpack(packages, "deploy/helm");
+        String tag = inPackages("grep ^appVersion deploy/helm/Chart.yaml | tr -dc 0-9.");
+        String jars = "bundle/node-" + tag.strip();
+        inPackages("cp -rL " + Release.newest().node().getParent() + " " + jars + "; chmod -R a+rX " + jars);
         Map<String, List<String>> senders = Map.of(
                 "python", List.of("python3", TESTS + "/python/paced_sender.py"),
                 "javascript", List.of("node", TESTS + "/node/paced_sender.mjs"),

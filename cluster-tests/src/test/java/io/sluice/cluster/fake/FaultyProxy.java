@@ -117,7 +117,7 @@ public final class FaultyProxy implements AutoCloseable {
                 return;
             }
             if (lie == InjectedFault.FORGET_DEDUPLICATION) {
-                String id = request.getMessageDeduplicationId() + "-" + calls.incrementAndGet();
+                String id = madeUnique(request.getMessageDeduplicationId());
                 SendMessageRequest other =
                         request.toBuilder().setMessageDeduplicationId(id).build();
                 pass(observer, () -> good().sendMessage(other));
@@ -132,10 +132,14 @@ public final class FaultyProxy implements AutoCloseable {
             SendMessageBatchRequest.Builder passed = request.toBuilder();
             if (lie == InjectedFault.FORGET_DEDUPLICATION) {
                 for (var entry : passed.getEntriesBuilderList()) {
-                    entry.setMessageDeduplicationId(entry.getMessageDeduplicationId() + "-" + calls.incrementAndGet());
+                    entry.setMessageDeduplicationId(madeUnique(entry.getMessageDeduplicationId()));
                 }
             }
             pass(observer, () -> good().sendMessageBatch(passed.build()));
+        }
+
+        private String madeUnique(String deduplicationId) {
+            return deduplicationId + "-" + calls.incrementAndGet();
         }
 
         @Override

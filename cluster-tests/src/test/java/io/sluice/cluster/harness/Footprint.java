@@ -28,8 +28,9 @@ public record Footprint(long heapBytes, long outsideBytes, long residentBytes) {
      * ends: {@code total 76288K, used 22938K [0xe8000000, 0xed400000, 0xf0000000)}. JDK 25 begins it at the line's
      * start, and gives two totals for G1.
      */
-    private static final Pattern GENERATION = Pattern.compile(
-            "(?m)^ ?[\\w-]+(?: heap)? +total .*K, used \\d+K +\\[0x(\\p{XDigit}+),.*? 0x(\\p{XDigit}+)\\)");
+    private static final Pattern GENERATION =
+            Pattern.compile("(?m)^ ?[\\w-]+(?: heap)? +total (?:reserved \\d+K, committed )?\\d+K, used \\d+K"
+                    + " +\\[0x(\\p{XDigit}+),.*? 0x(\\p{XDigit}+)\\)");
 
     private static final Pattern MAPPING = Pattern.compile("(\\p{XDigit}+)-(\\p{XDigit}+) .*");
     private static final Pattern RESIDENT = Pattern.compile("Rss: +(\\d+) kB");
