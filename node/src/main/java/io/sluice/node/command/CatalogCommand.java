@@ -1,5 +1,7 @@
 package io.sluice.node.command;
 
+import java.util.Optional;
+import java.util.OptionalLong;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
@@ -161,4 +163,44 @@ public sealed interface CatalogCommand extends Command {
 
     /** Counts a bounded number of the resources from earlier formats towards their accounts. */
     record CountResources() implements CatalogCommand {}
+
+    /**
+     * Records the relocation of a queue. Replies with {@link CatalogReply.LastRelocation}, which is empty if the queue
+     * is there already.
+     *
+     * @param target absent for a spare tablet if {@code dedicated}, and otherwise for the emptiest shared one
+     * @param totalBytes absent to record nothing, and get the {@link CatalogReply.RelocationTarget} instead
+     */
+    record BeginRelocation(ResourceId resource, boolean dedicated, Optional<TabletId> target, OptionalLong totalBytes)
+            implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
+        }
+
+        @Override
+        public boolean takesSpareTablets() {
+            return dedicated;
+        }
+    }
+
+    /** Records that a running relocation shall end. Replies with {@link CatalogReply.LastRelocation}. */
+    record CancelRelocation(long number, String reason) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
+        }
+    }
+
+    /**
+     * Records how a relocation has ended on its tablets.
+     *
+     * @param holder absent if neither has the queue, because it was deleted or its tablet was abandoned
+     */
+    record EndRelocation(long number, Optional<TabletId> holder, String reason) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.Format;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -55,9 +56,19 @@ public sealed interface CatalogQuery extends Query {
     /**
      * Finds the active resource that now has a name, in the catalog. Kind and account are those of {@code neighbour}.
      * Replies with {@link CatalogReply.Placed} or rejects.
+     *
+     * @param original the resource that had the name; it is found whatever its name, if it is still active
      */
     @Proto("find_heir")
-    record FindReplacement(ResourceId neighbour, String name) implements CatalogQuery {}
+    record FindReplacement(ResourceId neighbour, String name, ResourceId original) implements CatalogQuery {}
+
+    /** Replies with {@link CatalogReply.LastRelocation}. */
+    record GetRelocation() implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
+        }
+    }
 
     /** Reads the members. */
     record GetMembers() implements CatalogQuery {}

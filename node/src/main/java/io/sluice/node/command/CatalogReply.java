@@ -1,5 +1,7 @@
 package io.sluice.node.command;
 
+import java.util.Optional;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Epochs;
@@ -26,12 +28,18 @@ public sealed interface CatalogReply extends Reply {
      * Number, tablet and state of a resource.
      *
      * @param defaultLimits of a queue that is being created: those that its account gives to new queues
+     * @param relocation number of the one that has brought it to its tablet; 0 for none
+     * @param relocating only told to {@link CatalogQuery.FindReplacement}
      */
     record Placed(
             ResourceId resource,
             TabletId tablet,
             boolean active,
-            @Proto(absent = "NONE") QueueLimits defaultLimits) implements CatalogReply {
+            @Proto(absent = "NONE") QueueLimits defaultLimits, long relocation, boolean relocating) implements CatalogReply {
+        public Placed(ResourceId resource, TabletId tablet, boolean active, QueueLimits defaultLimits) {
+            this(resource, tablet, active, defaultLimits, 0, false);
+        }
+
         public Placed(ResourceId resource, TabletId tablet, boolean active) {
             this(resource, tablet, active, QueueLimits.NONE);
         }
@@ -66,7 +74,7 @@ public sealed interface CatalogReply extends Reply {
     record Member(NodeId node, boolean draining) {}
 
     /** A retired resource and a tablet that may still have rows of it. All its tablets are listed together. */
-    @Proto(unused = {"active", "default_limits"})
+    @Proto(unused = {"active", "default_limits", "relocation", "relocating"})
     record Retired(ResourceId resource, TabletId tablet) {}
 
     /**
@@ -159,4 +167,10 @@ public sealed interface CatalogReply extends Reply {
             accounts = List.copyOf(accounts);
         }
     }
+
+    /** The running relocation, or else the last one. */
+    record LastRelocation(Optional<Relocation> relocation) implements CatalogReply {}
+
+    /** The tablet that a relocation would go to. Nothing has changed. */
+    record RelocationTarget(TabletId tablet) implements CatalogReply {}
 }

@@ -33,6 +33,11 @@ public sealed interface Command
         return Format.LOWEST_SERVED;
     }
 
+    /** The one resource that it is for, if that may have relocated. The command then follows it. */
+    default Optional<ResourceId> addressee() {
+        return Optional.empty();
+    }
+
     /** The resource that a long poll waits for; empty for commands that never wait. */
     default Optional<ResourceId> polledResource() {
         return Optional.empty();

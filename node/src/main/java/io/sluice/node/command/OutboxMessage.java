@@ -1,5 +1,9 @@
 package io.sluice.node.command;
 
+import java.util.List;
+import io.sluice.node.model.Moment;
+import io.sluice.node.model.Residence;
+import io.sluice.node.model.RowChange;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.MessageSnapshot;
@@ -22,6 +26,7 @@ public sealed interface OutboxMessage {
      * @param picked true if it belongs to a selective move, which can be undone
      * @param toName name of the destination queue; if that queue was deleted, a new queue of this name receives the
      *     message
+     * @param residence the one of the destination queue that it is addressed to, see {@link Residence}
      */
     record Message(
             ResourceId from,
@@ -30,8 +35,26 @@ public sealed interface OutboxMessage {
             long move,
             @Proto("letter") MessageSnapshot snapshot,
             boolean picked,
-            String toName)
+            String toName,
+            long residence)
             implements OutboxMessage {
+        /** A message whose sender does not know the residence of the destination queue. */
+        public Message(
+                ResourceId from,
+                String fromName,
+                ResourceId to,
+                long move,
+                MessageSnapshot snapshot,
+                boolean picked,
+                String toName) {
+            this(from, fromName, to, move, snapshot, picked, toName, Residence.UNKNOWN);
+        }
+
+        /** Copy addressed to a residence of the destination queue. */
+        public Message at(long addressed) {
+            return new Message(from, fromName, to, move, snapshot, picked, toName, addressed);
+        }
+
         /** A dead letter, or a message of a task that moves all messages. */
         public Message(
                 ResourceId from, String fromName, ResourceId to, String toName, long move, MessageSnapshot snapshot) {
@@ -45,7 +68,7 @@ public sealed interface OutboxMessage {
 
         /** Copy with another snapshot. */
         public Message with(MessageSnapshot other) {
-            return new Message(from, fromName, to, move, other, picked, toName);
+            return new Message(from, fromName, to, move, other, picked, toName, residence);
         }
 
         @Override
@@ -68,6 +91,46 @@ public sealed interface OutboxMessage {
 
     /** Tells the catalog the dead-letter queue of a queue; {@code MessageOrigin#NO_QUEUE} for none. */
     record Link(ResourceId source, ResourceId target) implements OutboxMessage {
+        @Override
+        public int bytes() {
+            return 0;
+        }
+    }
+
+    /** What the source of a relocation sends to its target. */
+    sealed interface OfRelocation {
+        long relocation();
+
+        ResourceId resource();
+    }
+
+    /**
+     * Rows of a relocating queue. The target takes the parts of a relocation in order and without a gap, or refuses.
+     *
+     * @param number counts the parts of the relocation, from 0
+     * @param sent the source's entry that has sent it
+     * @param last whether it offers the queue: the target opens it, or refuses and never will
+     */
+    record CopyPart(
+            long relocation,
+            ResourceId resource,
+            long number,
+            @Proto(inline = true) Moment sent,
+            List<RowChange> changes,
+            boolean last)
+            implements OutboxMessage, OfRelocation {
+        public CopyPart {
+            changes = List.copyOf(changes);
+        }
+
+        @Override
+        public int bytes() {
+            return changes.stream().mapToInt(RowChange::bytes).sum();
+        }
+    }
+
+    /** Tells the target that a relocation is cancelled. */
+    record DiscardCopy(long relocation, ResourceId resource) implements OutboxMessage, OfRelocation {
         @Override
         public int bytes() {
             return 0;

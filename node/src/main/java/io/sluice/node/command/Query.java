@@ -1,5 +1,7 @@
 package io.sluice.node.command;
 
+import java.util.Optional;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.Format;
 
 /** Everything that a tablet can be asked without a change. A reply reflects a single applied index. */
@@ -20,5 +22,10 @@ public sealed interface Query
      */
     default boolean scans() {
         return false;
+    }
+
+    /** See {@link Command#addressee}. */
+    default Optional<ResourceId> addressee() {
+        return Optional.empty();
     }
 }

@@ -23,6 +23,11 @@ import java.util.function.ObjIntConsumer;
 public sealed interface QueueCommand extends Command {
     ResourceId queue();
 
+    @Override
+    default Optional<ResourceId> addressee() {
+        return Optional.of(queue());
+    }
+
     /**
      * A RedrivePolicy after the {@code edge} layer has located the dead-letter queue.
      *

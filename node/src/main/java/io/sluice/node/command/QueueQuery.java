@@ -11,6 +11,26 @@ import java.util.OptionalLong;
 
 /** Queries of queues. */
 public sealed interface QueueQuery extends Query {
+    @Override
+    default Optional<ResourceId> addressee() {
+        return switch (this) {
+            case DescribeQueue query -> Optional.of(query.queue());
+            case Peek query -> Optional.of(query.resource());
+            case ReadLeased query -> Optional.of(query.queue());
+            case ListMoves query -> Optional.of(query.queue());
+            case DescribeDelivery query -> Optional.of(query.queue());
+            case ListGroups query -> Optional.of(query.queue());
+            case ListTags query -> Optional.of(query.queue());
+            case GetSchedule query -> Optional.of(query.queue());
+            case ListSchedules query -> Optional.of(query.queue());
+            case DueSchedules query -> Optional.of(query.queue());
+            case Trace query -> Optional.of(query.queue());
+            case Browse query -> Optional.of(query.queue());
+            case CountDeadLetters query -> Optional.of(query.read().queue());
+            case CountMessages _ -> Optional.empty();
+        };
+    }
+
 
     /** Reads the attributes and exact counters of a queue. Replies with {@link QueueReply.QueueDescribed}. */
     record DescribeQueue(ResourceId queue) implements QueueQuery {}

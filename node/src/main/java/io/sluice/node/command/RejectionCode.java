@@ -146,7 +146,11 @@ public enum RejectionCode {
     /** A skip names a message that is not the first of its group. The detail is the group. */
     NOT_FIRST_OF_GROUP(160),
     /** A skip names no message, and the first of its group is not stuck. The detail is the group. */
-    FIRST_OF_GROUP_NOT_STUCK(161);
+    FIRST_OF_GROUP_NOT_STUCK(161),
+    /** The queue is busy with its relocation. The router repeats the call. */
+    RELOCATING(162),
+    /** The queue has left this tablet. The detail is the number of the one that it went to; the router follows. */
+    RELOCATED(163);
 
     private final int number;
 

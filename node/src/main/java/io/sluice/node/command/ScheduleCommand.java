@@ -14,6 +14,11 @@ import java.util.OptionalLong;
 public sealed interface ScheduleCommand extends Command {
     ResourceId queue();
 
+    @Override
+    default Optional<ResourceId> addressee() {
+        return Optional.of(queue());
+    }
+
     /**
      * Creates a schedule. Replies with {@link QueueReply.Scheduled}, or rejects if the id exists.
      *

@@ -1,5 +1,7 @@
 package io.sluice.node.command;
 
+import java.util.Optional;
+import io.sluice.node.model.Residence;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Downtimes;
@@ -15,13 +17,23 @@ public sealed interface TabletCommand extends Command {
     /** Deletes all rows of a resource. Succeeds if the resource does not exist. */
     record DropResource(ResourceId resource) implements TabletCommand {
         @Override
+        public Optional<ResourceId> addressee() {
+            return Optional.of(resource);
+        }
+
+        @Override
         public long rowBytesMax() {
             return CLEARING_BYTES;
         }
     }
 
     /** Does a bounded part of the clean-up that is due: ends expired leases and deletes expired messages. */
-    record Sweep(ResourceId resource) implements TabletCommand {}
+    record Sweep(ResourceId resource) implements TabletCommand {
+        @Override
+        public Optional<ResourceId> addressee() {
+            return Optional.of(resource);
+        }
+    }
 
     /**
      * Accepts outbox messages of another tablet, each at most once however often it is sent. Replies with {@link
@@ -34,6 +46,11 @@ public sealed interface TabletCommand extends Command {
             TabletId from, long first, @Proto("parcels") List<OutboxMessage> messages) implements TabletCommand {
         public Accept {
             messages = List.copyOf(messages);
+        }
+
+        @Override
+        public long rowBytesMax() {
+            return messages.stream().anyMatch(OutboxMessage.OfRelocation.class::isInstance) ? CLEARING_BYTES : 0;
         }
     }
 
@@ -63,11 +80,17 @@ public sealed interface TabletCommand extends Command {
     }
 
     /**
-     * New destination of a refused outbox message: the resource that now has the name of the deleted one.
+     * New destination of a refused outbox message: the same resource after a relocation, or the one that now has the
+     * name of the deleted one.
      *
      * @param sequence sequence of the message in the outbox
+     * @param residence see {@link Residence}
      */
-    record Replacement(long sequence, @Proto("queue") ResourceId resource, TabletId tablet) {}
+    record Replacement(long sequence, @Proto("queue") ResourceId resource, TabletId tablet, long residence) {
+        public Replacement(long sequence, ResourceId resource, TabletId tablet) {
+            this(sequence, resource, tablet, Residence.UNKNOWN);
+        }
+    }
 
     /** Changes nothing. Its entry lets a replica notice that it misses earlier entries. */
     @Proto("pass")
@@ -97,6 +120,13 @@ public sealed interface TabletCommand extends Command {
      */
     record Deliver(@Proto(inline = true) DeliveryBatch batch) implements TabletCommand {
         @Override
+        public Optional<ResourceId> addressee() {
+            return batch.targets().size() == 1
+                    ? Optional.of(batch.targets().getFirst().resource())
+                    : Optional.empty();
+        }
+
+        @Override
         public long rowBytesMax() {
             return batch.copiedBytes() + MESSAGE_ROW_BYTES * batch.copies();
         }
@@ -111,6 +141,28 @@ public sealed interface TabletCommand extends Command {
             batch.targets()
                     .forEach(target ->
                             consumer.accept(target.resource(), target.items().size()));
+        }
+    }
+
+    /**
+     * Begins a relocation on its source, unless this tablet knows that number or a later one. Replies with {@link
+     * TabletReply.RelocationStatus}.
+     */
+    record Relocate(long number, ResourceId resource, TabletId target) implements TabletCommand {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
+        }
+    }
+
+    /**
+     * Ends a relocation where it is, or keeps it from beginning. A source that has offered the queue goes on, and a
+     * target that has opened it keeps it. Replies with {@link TabletReply.RelocationStatus}.
+     */
+    record StopRelocation(long number, ResourceId resource) implements TabletCommand {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
         }
     }
 }

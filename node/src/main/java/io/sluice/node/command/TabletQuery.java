@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.Format;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
@@ -30,5 +31,18 @@ public sealed interface TabletQuery extends Query {
     }
 
     /** Reads what all resources of the tablet store, or only one. Replies with {@link TabletReply.Sizes}. */
-    record Sizes(SizePosition from, Optional<ResourceId> only) implements TabletQuery {}
+    record Sizes(SizePosition from, Optional<ResourceId> only) implements TabletQuery {
+        @Override
+        public Optional<ResourceId> addressee() {
+            return only;
+        }
+    }
+
+    /** Replies with {@link TabletReply.RelocationStatus}. */
+    record DescribeRelocation(long number, ResourceId resource) implements TabletQuery {
+        @Override
+        public int formatMin() {
+            return Format.RELOCATIONS;
+        }
+    }
 }

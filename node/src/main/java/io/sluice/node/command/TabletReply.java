@@ -68,4 +68,14 @@ public sealed interface TabletReply extends Reply {
             sizes = List.copyOf(sizes);
         }
     }
+
+    /**
+     * What a tablet knows of a relocation.
+     *
+     * @param running whether it has begun here, and has not ended here
+     * @param present whether this tablet has the queue
+     * @param detail what it does or waits for, or why the source has cancelled it
+     */
+    record RelocationStatus(boolean running, boolean present, long copiedBytes, String detail, long logMillis)
+            implements TabletReply {}
 }

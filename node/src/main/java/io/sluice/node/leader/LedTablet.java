@@ -87,6 +87,8 @@ final class LedTablet {
     void notice(Effect effect) {
         if (!recovered && effect instanceof Effect.Gone gone) {
             deletedEarly.add(gone.resource());
+        } else if (!recovered && effect instanceof Effect.Level level) {
+            deletedEarly.remove(level.resource()); // a relocation has brought it back
         }
         for (Duty duty : duties) {
             duty.notice(effect);

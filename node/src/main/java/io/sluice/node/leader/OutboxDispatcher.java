@@ -1,5 +1,6 @@
 package io.sluice.node.leader;
 
+import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
@@ -129,7 +130,7 @@ public final class OutboxDispatcher implements Duty {
             return;
         }
         TabletReply.OutboxBatch batch = front.get();
-        Command accept = new TabletCommand.Accept(context.tablet(), batch.first(), batch.messages());
+        Command accept = new TabletCommand.Accept(context.tablet(), batch.first(), toSend(to, batch));
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CARRY_SECONDS);
         var unused = context.router()
                 .get()
@@ -137,6 +138,15 @@ public final class OutboxDispatcher implements Duty {
                 .whenComplete((taken, failure) -> tell(to, failure == null ? read : Long.MAX_VALUE))
                 .thenCompose(reply -> settle(to, batch, reply, deadlineNanos))
                 .whenComplete((settled, failure) -> next(to, failure));
+    }
+
+    /** The catalog refuses every message of a queue, so its log needs no payloads. */
+    private static List<OutboxMessage> toSend(TabletId to, TabletReply.OutboxBatch batch) {
+        return batch.messages().stream()
+                .map(one -> to.equals(TabletId.CATALOG) && one instanceof OutboxMessage.Message message
+                        ? message.with(message.snapshot().withoutPayload())
+                        : one)
+                .toList();
     }
 
     private CompletableFuture<Reply> settle(
@@ -149,7 +159,7 @@ public final class OutboxDispatcher implements Duty {
         return refused.isEmpty()
                 ? settle(to, batch, refused, List.of())
                 : new ReplacementTargets(context.router().get(), deadlineNanos)
-                        .find(batch, refused)
+                        .find(to, batch, refused)
                         .thenCompose(replacements -> settle(to, batch, refused, replacements));
     }
 

@@ -1,5 +1,7 @@
 package io.sluice.node.leader;
 
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.model.Residence;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -16,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds replacements for the target queues that refused messages. AWS identifies queues by name, and a deleted queue
- * may have been created again (ADR 0040). Only the catalog knows.
+ * Finds where refused messages go instead. Their queue may have relocated. And AWS identifies queues by name, and a
+ * deleted queue may have been created again (ADR 0040). Only the catalog knows.
  */
 final class ReplacementTargets {
     private final Router router;
@@ -29,9 +31,10 @@ final class ReplacementTargets {
     }
 
     /**
-     * The replacements for refused messages of a batch, as far as there are any; fails if the catalog does not answer.
+     * The replacements for refused messages of a batch, as far as there are any. Fails if the catalog does not answer,
+     * or does not know yet where a queue went.
      */
-    CompletableFuture<List<Replacement>> find(TabletReply.OutboxBatch batch, List<Long> refused) {
+    CompletableFuture<List<Replacement>> find(TabletId refuser, TabletReply.OutboxBatch batch, List<Long> refused) {
         Map<CatalogQuery.FindReplacement, CompletableFuture<Reply>> asked = new HashMap<>();
         List<CompletableFuture<Optional<Replacement>>> found = new ArrayList<>();
         for (long sequence : refused) {
@@ -39,11 +42,10 @@ final class ReplacementTargets {
             int place = (int) (sequence - batch.first());
             if (place >= 0
                     && place < batch.messages().size()
-                    && batch.messages().get(place) instanceof OutboxMessage.Message message
-                    && !message.toName().isEmpty()) {
+                    && batch.messages().get(place) instanceof OutboxMessage.Message message) {
                 found.add(asked.computeIfAbsent(
-                                new CatalogQuery.FindReplacement(message.from(), message.toName()), this::ask)
-                        .thenApply(reply -> replacement(sequence, message, reply)));
+                                new CatalogQuery.FindReplacement(message.from(), message.toName(), message.to()), this::ask)
+                        .thenApply(reply -> replacement(sequence, message, refuser, reply)));
             }
         }
         return CompletableFuture.allOf(found.toArray(new CompletableFuture<?>[0]))
@@ -57,10 +59,22 @@ final class ReplacementTargets {
         return router.query(TabletId.CATALOG, query, deadlineNanos);
     }
 
-    /** Ignores the original queue, which may still have its name in the catalog while it is being deleted. */
-    private static Optional<Replacement> replacement(long sequence, OutboxMessage.Message message, Reply reply) {
-        return reply instanceof CatalogReply.Placed placed && !placed.resource().equals(message.to())
-                ? Optional.of(new Replacement(sequence, placed.resource(), placed.tablet()))
-                : Optional.empty();
+    private static Optional<Replacement> replacement(
+            long sequence, OutboxMessage.Message message, TabletId refuser, Reply reply) {
+        if (!(reply instanceof CatalogReply.Placed placed)) {
+            return Optional.empty();
+        }
+        if (!placed.resource().equals(message.to())) {
+            return Optional.of(new Replacement(sequence, placed.resource(), placed.tablet()));
+        }
+        if (!placed.tablet().equals(refuser) || !Residence.isAfter(placed.relocation(), message.residence())) {
+            return Optional.of(new Replacement(
+                    sequence, placed.resource(), placed.tablet(), Residence.after(placed.relocation())));
+        }
+        if (placed.relocating()) {
+            throw ProposeFailure.unknown("the catalog does not know yet where a queue went");
+        }
+        // The queue still has its name in the catalog while it is being deleted.
+        return Optional.empty();
     }
 }

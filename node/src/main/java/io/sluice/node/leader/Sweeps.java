@@ -1,5 +1,6 @@
 package io.sluice.node.leader;
 
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
@@ -32,6 +33,6 @@ final class Sweeps implements TimedDuty.Step {
 
     @Override
     public CompletableFuture<Boolean> run(ResourceId resource) {
-        return context.propose(new TabletCommand.Sweep(resource)).thenApply(done -> true);
+        return context.propose(new TabletCommand.Sweep(resource)).thenApply(Reply.Done.class::isInstance);
     }
 }

@@ -1,5 +1,11 @@
 package io.sluice.node.machine;
 
+import io.sluice.node.model.Format;
+import java.util.Optional;
+import io.sluice.node.model.Residence;
+import io.sluice.node.state.tablet.RouteRow;
+import io.sluice.node.machine.relocation.Routes;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.machine.work.CleanupBudget;
@@ -117,12 +123,33 @@ public final class ApplyContext {
      * Delivers a message within this entry if its resource is on this tablet, otherwise through the outbox. Returns
      * whether it has arrived already.
      */
-    public boolean deliver(TabletId to, OutboxMessage message) {
-        boolean arrived = local.arrive(message, MessageOrigin.HERE, this);
-        if (!arrived) {
-            send(to, message);
+    public boolean deliver(TabletId to, OutboxMessage.Message message) {
+        Routes routes = new Routes(tx, message);
+        RouteRow.Leg assumed = new RouteRow.Leg(to, Residence.UNKNOWN, 0);
+        return deliver(message, routes, routes.first(), routes.known().orElse(assumed));
+    }
+
+    /** Like {@link #deliver}, for a message that was refused because its resource has relocated. */
+    public boolean forward(OutboxMessage.Message message, TabletCommand.Replacement to) {
+        Routes routes = new Routes(tx, message);
+        Optional<RouteRow.Leg> next = routes.after(message.residence());
+        routes.left(message.residence(), true);
+        return deliver(message, routes, next, new RouteRow.Leg(to.tablet(), to.residence(), 0));
+    }
+
+    private boolean deliver(
+            OutboxMessage.Message message, Routes routes, Optional<RouteRow.Leg> busy, RouteRow.Leg otherwise) {
+        if (busy.isEmpty() && local.arrive(message, MessageOrigin.HERE, this)) {
+            return true;
         }
-        return arrived;
+        RouteRow.Leg leg = busy.orElse(otherwise);
+        if (moment.format() >= Format.RELOCATIONS) {
+            send(leg.tablet(), message.at(leg.residence()));
+            routes.entered(leg);
+        } else {
+            send(leg.tablet(), message);
+        }
+        return false;
     }
 
     /** Puts a message for another tablet into the outbox and tells the leader. */

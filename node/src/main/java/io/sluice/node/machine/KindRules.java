@@ -31,6 +31,9 @@ public interface KindRules {
     /** Removes every row of a resource. */
     default void drop(ResourceId resource, ApplyContext context) {}
 
+    /** Reports the effects that describe a resource, because this tablet begins to serve it, or does so again. */
+    default void resume(ResourceId resource, ApplyContext context) {}
+
     /** Runs bounded clean-up that is due in a resource. */
     default void sweep(ResourceId resource, ApplyContext context) {}
 

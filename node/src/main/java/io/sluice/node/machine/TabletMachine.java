@@ -1,5 +1,10 @@
 package io.sluice.node.machine;
 
+import io.sluice.node.machine.relocation.ChangeRecorder;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.state.tablet.RepliesRow;
+import io.sluice.node.machine.relocation.Residences;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
@@ -30,6 +35,7 @@ public final class TabletMachine implements Machine {
     private final List<KindRules> kinds;
     private final TabletRules tablet;
     private final ReplyWindow window = new ReplyWindow();
+    private final RelocationRules relocation;
     private final AppliedRow nothing;
     private volatile int format;
 
@@ -41,7 +47,8 @@ public final class TabletMachine implements Machine {
     public TabletMachine(List<KindRules> kinds, List<OutboxRules> addressees, int firstFormat) {
 
         this.kinds = List.copyOf(kinds);
-        this.tablet = new TabletRules(this.kinds, List.copyOf(addressees));
+        this.relocation = new RelocationRules(this.kinds, window);
+        this.tablet = new TabletRules(this.kinds, addressees, relocation);
         this.nothing = new AppliedRow(0, 0, 0, firstFormat);
         this.format = firstFormat;
     }
@@ -61,7 +68,9 @@ public final class TabletMachine implements Machine {
 
     @Override
     public ApplyResult apply(Tx rows, long term, long index, Entry entry) {
-        CountingTx tx = new CountingTx(rows);
+        CountingTx counted = new CountingTx(rows);
+        Optional<ChangeRecorder> recorder = ChangeRecorder.of(counted);
+        Tx tx = recorder.isPresent() ? recorder.get() : counted;
         AppliedRow before = row(tx);
         long millis = Math.max(before.millis(), entry.stampMillis());
         ApplyContext context =
@@ -73,12 +82,13 @@ public final class TabletMachine implements Machine {
             replies.add(answer(item, context));
         }
         window.end(tx, before.format());
+        relocation.endEntry(recorder, context);
         tx.put(
                 TabletTables.APPLIED,
                 new Keys.Only(),
                 new AppliedRow(term, index, millis, context.nextFormat(), context.nextDowntimes()));
         format = context.nextFormat();
-        return new ApplyResult(replies, context.effects(), tx.work());
+        return new ApplyResult(replies, context.effects(), counted.work());
     }
 
     @Override
@@ -108,6 +118,10 @@ public final class TabletMachine implements Machine {
     public Reply scan(View view, Query query, long clockMillis, BooleanSupplier goesOn) {
         ReadContext context =
                 new ReadContext(view, Math.max(clockMillis, row(view).millis()), goesOn);
+        Optional<Reply> elsewhere = Residences.refusal(view, query);
+        if (elsewhere.isPresent()) {
+            return elsewhere.get();
+        }
         if (query instanceof TabletQuery own) {
             return tablet.answer(own, context);
         }
@@ -136,17 +150,25 @@ public final class TabletMachine implements Machine {
     }
 
     private Reply answer(Entry.Item item, ApplyContext context) {
+        Optional<Reply> elsewhere = Residences.refusal(context.tx(), item.command(), context.nowMillis());
+        if (elsewhere.isPresent()) {
+            // The leader may ask for a sweep, a move or a schedule because it missed that the queue has left.
+            item.command().addressee()
+                    .filter(queue -> !CopiedTables.hasQueue(context.tx(), queue))
+                    .ifPresent(context::gone);
+            return elsewhere.get();
+        }
         RequestId requestId = item.requestId();
         if (requestId.equals(RequestId.NONE)) {
             return run(item.command(), context);
         }
         Optional<Reply> first = window.find(context.tx(), requestId);
-        if (first.isPresent() && !wasUndone(first.get(), requestId, context)) {
+        if (first.isPresent() && !wasUndone(first.get(), item, context)) {
             return first.get();
         }
         Reply reply = window.refusal(requestId).orElseGet(() -> run(item.command(), context));
         if (first.isEmpty() && reply.isKept()) {
-            window.keep(requestId, reply);
+            keep(requestId, reply, item.command(), context);
         }
         return reply;
     }
@@ -155,15 +177,21 @@ public final class TabletMachine implements Machine {
      * Whether the messages of the first answer were returned to their queue because that answer reached nobody. If not,
      * this claims the request id of the undo: the retry gets the messages, and a later undo does nothing.
      */
-    private boolean wasUndone(Reply first, RequestId requestId, ApplyContext context) {
+    private boolean wasUndone(Reply first, Entry.Item item, ApplyContext context) {
         if (!first.isUndoable() || context.moment().format() < Format.RETRIES_AFTER_UNDO) {
             return false;
         }
-        Optional<Reply> undone = window.find(context.tx(), requestId.undo());
+        Optional<Reply> undone = window.find(context.tx(), item.requestId().undo());
         if (undone.isEmpty()) {
-            window.keep(requestId.undo(), Reply.Done.DONE);
+            keep(item.requestId().undo(), Reply.Done.DONE, item.command(), context);
         }
         return undone.isPresent() && !undone.get().equals(Reply.Done.DONE);
+    }
+
+    private void keep(RequestId requestId, Reply reply, Command command, ApplyContext context) {
+        Optional<ResourceId> addressee =
+                context.moment().format() >= Format.RELOCATIONS ? command.addressee() : Optional.empty();
+        window.keep(new RepliesRow.Kept(requestId, reply, addressee));
     }
 
     private Reply run(Command command, ApplyContext context) {

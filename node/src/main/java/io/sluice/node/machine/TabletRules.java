@@ -1,5 +1,6 @@
 package io.sluice.node.machine;
 
+import java.util.stream.Stream;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
@@ -24,10 +25,12 @@ import java.util.function.Consumer;
 final class TabletRules {
     private final List<KindRules> kinds;
     private final List<OutboxRules> addressees;
+    private final RelocationRules relocation;
 
-    TabletRules(List<KindRules> kinds, List<OutboxRules> addressees) {
+    TabletRules(List<KindRules> kinds, List<OutboxRules> addressees, RelocationRules relocation) {
         this.kinds = kinds;
-        this.addressees = addressees;
+        this.addressees = Stream.concat(addressees.stream(), Stream.of(relocation)).toList();
+        this.relocation = relocation;
     }
 
     /** Delivers a message to its resource; false if this tablet does not have it. */
@@ -43,6 +46,8 @@ final class TabletRules {
     Reply answer(TabletQuery query, ReadContext context) {
         return switch (query) {
             case TabletQuery.KeyUses key -> KeySearch.step(key, context.view(), context.goesOn());
+            case TabletQuery.DescribeRelocation describe ->
+                RelocationRules.status(context.view(), describe.number(), describe.resource(), context.nowMillis());
             case TabletQuery.Unfinished _ -> unfinished(context);
             case TabletQuery.Outbox outbox -> Outbox.front(context.view(), outbox);
             case TabletQuery.Sizes sizes -> SizeScan.page(sizes, context.view());
@@ -69,6 +74,8 @@ final class TabletRules {
             case TabletCommand.Accept accept -> accept(accept, context);
             case TabletCommand.Settle settle -> settle(settle, context);
             case TabletCommand.Deliver deliver -> deliver(deliver, context);
+            case TabletCommand.Relocate relocate -> relocation.begin(relocate, context);
+            case TabletCommand.StopRelocation stop -> relocation.stop(stop, context);
             case TabletCommand.NoOp _ -> Reply.Done.DONE;
             case TabletCommand.RaiseFormat raise -> raiseFormat(raise, context);
         };
@@ -104,7 +111,7 @@ final class TabletRules {
                     .filter(one -> refused && one.sequence() == settled.sequence())
                     .findFirst();
             addressees.forEach(one -> replacement.ifPresentOrElse(
-                    to -> one.redirected(settled.message(), to.resource(), to.tablet(), context),
+                    to -> one.redirected(settled.message(), to, context),
                     () -> one.settled(settled.message(), refused, context)));
         }
         if (Outbox.waiting(context.tx(), command.to()) > 0) {

@@ -124,6 +124,12 @@ public final class Format {
     /** Pipes, schedules, moves and subscriptions have a {@link Creator}, and a run names its permitted schedules. */
     public static final int CREATORS = 16;
 
+    /** Queues can relocate, and messages between queues keep their order when their destination does. */
+    public static final int RELOCATIONS = 16;
+
+    /** Among equally full tablets, the name of a new resource chooses one. */
+    public static final int PLACEMENT_BY_NAME = 16;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = 16;
 

@@ -11,6 +11,11 @@ import java.util.function.Function;
  * compared by hand, because a chain of {@code Comparator}s takes a third of the time of applying a receive.
  */
 public final class Keys {
+    /** Key that begins with a resource id, so that the rows of one resource are adjacent. */
+    public interface Owned {
+        ResourceId resource();
+    }
+
     /** Key of a table with a single row. */
     public record Only() implements Comparable<Only> {
         @Override
@@ -36,7 +41,7 @@ public final class Keys {
     }
 
     /** Key that is a resource id. */
-    public record OfResource(ResourceId resource) implements Comparable<OfResource> {
+    public record OfResource(ResourceId resource) implements Comparable<OfResource>, Owned {
         /** With {@link #END}, the bounds of a scan over all resources. */
         public static final OfResource FIRST = new OfResource(new ResourceId(0));
 
@@ -49,7 +54,7 @@ public final class Keys {
     }
 
     /** Resource and a number within it, such as a sequence. */
-    public record InResource(ResourceId resource, long number) implements Comparable<InResource> {
+    public record InResource(ResourceId resource, long number) implements Comparable<InResource>, Owned {
         @Override
         public int compareTo(InResource other) {
             int byResource = resource.compareTo(other.resource);
@@ -58,7 +63,7 @@ public final class Keys {
     }
 
     /** Resource, due time and a number within the resource. */
-    public record Due(ResourceId resource, long dueMillis, long number) implements Comparable<Due> {
+    public record Due(ResourceId resource, long dueMillis, long number) implements Comparable<Due>, Owned {
         @Override
         public int compareTo(Due other) {
             int order = resource.compareTo(other.resource);
@@ -80,7 +85,7 @@ public final class Keys {
      * Resource, a group of rows within it (the line), and a number within that group. Example: the sequence of a leased
      * message within its message group.
      */
-    public record InLine(ResourceId resource, long line, long number) implements Comparable<InLine> {
+    public record InLine(ResourceId resource, long line, long number) implements Comparable<InLine>, Owned {
         @Override
         public int compareTo(InLine other) {
             int order = resource.compareTo(other.resource);
@@ -91,7 +96,7 @@ public final class Keys {
 
     /** Resource, a group of rows within it, a time, and a number. */
     public record DueInLine(ResourceId resource, long line, long dueMillis, long number)
-            implements Comparable<DueInLine> {
+            implements Comparable<DueInLine>, Owned {
         @Override
         public int compareTo(DueInLine other) {
             int order = resource.compareTo(other.resource);
@@ -102,7 +107,7 @@ public final class Keys {
     }
 
     /** Resource and a text within it, ordered by its UTF-8 bytes. Only ASCII is used. */
-    public record TextIn(ResourceId resource, String value) implements Comparable<TextIn> {
+    public record TextIn(ResourceId resource, String value) implements Comparable<TextIn>, Owned {
         @Override
         public int compareTo(TextIn other) {
             int byResource = resource.compareTo(other.resource);

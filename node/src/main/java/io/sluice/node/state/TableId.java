@@ -10,6 +10,20 @@ public enum TableId {
     FORMAT(3, false),
     /** Hashes of the request ids whose replies were dropped, by the log index that dropped them. */
     EXECUTED_REQUESTS(4, true),
+    /** Hashes of request ids that came with relocated queues, by number. */
+    INHERITED_REQUESTS(5, true),
+    /** The last relocation that the tablet took part in; at most one row. */
+    TABLET_RELOCATION(6, false),
+    /** Progress of the copy, while the tablet is the source of a relocation; at most one row. */
+    RELOCATION_COPY(7, false),
+    /** The queues that relocations have brought to the tablet or have taken away, by queue. */
+    RESIDENCES(8, false),
+    /** Index of the last entry of another tablet that has handed a queue over to this one, by that tablet. */
+    HAND_OVERS(9, false),
+    /** The ways that messages take from a queue to others, by both queues. */
+    DEPARTURE_ROUTES(10, false),
+    /** The running relocation of the cluster, or else the last one; at most one row. */
+    RELOCATION(29, false),
     /** Cluster identity and id counters; one row. */
     CLUSTER(16, false),
     /** Nodes by id. */

@@ -1,5 +1,6 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.machine.assembly.CutTablet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -203,7 +204,7 @@ final class RestoredStreamTest {
         }
     }
 
-    private record Replicas(SimulatedRouter router, TabletId id) implements TabletCuts.Tablet {
+    private record Replicas(SimulatedRouter router, TabletId id) implements CutTablet {
         @Override
         public <R> R read(Function<View, R> read) {
             return router.tablet(id).leader().orElseThrow().store().read(read);

@@ -1,5 +1,9 @@
 package io.sluice.node.api.encryption;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.cluster.placement.RelocationCatalog;
 import io.sluice.node.api.call.ApiFailure;
 import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.cluster.routing.Router;
@@ -14,9 +18,12 @@ public final class KeySurveys {
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
+    private static final long RELOCATION_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final Router router;
     private @Nullable KeySurvey running;
     private EncryptionKeys keys = EncryptionKeys.NONE;
+    private Optional<Relocation> relocation = Optional.empty();
     private long usedNanos;
 
     public KeySurveys(Router router) {
@@ -34,6 +41,7 @@ public final class KeySurveys {
                     router, cluster.tablets().stream().map(KnownTablet::tablet).toList());
             running = survey;
             keys = cluster.encryptionKeys();
+            relocation = lastRelocation();
         }
         usedNanos = System.nanoTime();
         if (!survey.advance(usedNanos + STEP_NANOS)) {
@@ -42,6 +50,17 @@ public final class KeySurveys {
                     (survey.bytes() >> 20) + " MiB searched for uses of keys so far. Repeat the call to go on.");
         }
         running = null;
+        // A relocation takes rows from a tablet that was still to be read to one that is done, even in both passes.
+        if (relocation.filter(Relocation::isActive).isPresent() || !relocation.equals(lastRelocation())) {
+            LockSupport.parkNanos(RELOCATION_PAUSE_NANOS);
+            throw new ApiFailure(
+                    ErrorShape.SEARCH_IN_PROGRESS,
+                    "A queue is relocating, so the search for uses of keys begins again. Repeat the call to go on.");
+        }
         return survey;
+    }
+
+    private Optional<Relocation> lastRelocation() {
+        return new RelocationCatalog(router).last(System.nanoTime() + STEP_NANOS).join();
     }
 }

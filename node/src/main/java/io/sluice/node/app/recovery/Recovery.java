@@ -69,7 +69,9 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
         try (StoreEngine engine = new StoreEngine(store)) {
             try {
                 List<ReplicaSet> sets = restorers.sets(replay(plan, founding.clusterId(), engine, restorers, tablets));
+                advanceCuts(staging, tablets, restorers, engine);
                 restorers.run("replayed", tablets, engine, cuts -> {
+                    cuts.relocations().endOnTablets();
                     for (Map.Entry<Integer, ReplayedTablet> tablet : tablets.entrySet()) {
                         tablet.getValue().readRest(staging.log(tablet.getKey()), cuts::completeDelivery);
                     }
@@ -97,6 +99,25 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
         }
         StoreFiles.sync(replicas());
         Formation.refound(dataDir, founding.clusterId(), members.self(), founding.membership());
+    }
+
+    /** One tablet's later cut can demand that of another, so this repeats until none moves. */
+    private static void advanceCuts(
+            Staging staging, SortedMap<Integer, ReplayedTablet> tablets, Restorers restorers, StoreEngine engine)
+            throws IOException {
+        for (int round = 0; ; round++) {
+            Set<String> moved = new TreeSet<>();
+            restorers.run("cut" + round, tablets, engine, cuts -> {
+                for (Map.Entry<Integer, ReplayedTablet> tablet : tablets.tailMap(1).entrySet()) {
+                    if (tablet.getValue().advance(staging.log(tablet.getKey()), cuts)) {
+                        moved.add(tablet.getKey().toString());
+                    }
+                }
+            });
+            if (restorers.union("moved" + round, moved).isEmpty()) {
+                return;
+            }
+        }
     }
 
     /** Comes last, so that the time of the replay does not age the data either. */

@@ -1,5 +1,7 @@
 package io.sluice.node.app.recovery;
 
+import io.sluice.node.machine.assembly.CutTablet;
+import io.sluice.node.machine.assembly.RelocationCuts;
 import io.sluice.api.v1.LogEntry;
 import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.command.Command;
@@ -35,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A tablet's rows and rules outside of Raft. */
-final class ReplayedTablet implements TabletCuts.Tablet, AutoCloseable {
+final class ReplayedTablet implements CutTablet, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplayedTablet.class);
     private static final int ENTRIES_PER_LINE = 10_000;
 
@@ -102,6 +104,32 @@ final class ReplayedTablet implements TabletCuts.Tablet, AutoCloseable {
         next = store.write(tx -> ReplicaGenerations.begin(machine, tx, generation))
                         .index()
                 + 1;
+    }
+
+    /**
+     * Moves the cut on as far as relocations need it: past each offer that another tablet has taken, and past each
+     * arrival that is followed by messages which nobody else has. Returns whether it has moved.
+     */
+    boolean advance(Path log, TabletCuts cuts) throws IOException {
+        long until = cuts.relocations().handedOverUntil(replica.tablet());
+        long opened = 0;
+        try (InputStream in = open(log)) {
+            for (LogEntry logged = nextOf(in); logged != null; logged = nextOf(in)) {
+                for (Entry.Item item : decode(logged).items()) {
+                    opened = RelocationCuts.opensQueue(item.command()) ? logged.getIndex() : opened;
+                    until = opened > until && cuts.isOwed(replica.tablet(), item.command()) ? opened : until;
+                }
+            }
+        }
+        long before = next;
+        try (InputStream in = open(log)) {
+            for (LogEntry logged = nextOf(in);
+                    logged != null && logged.getIndex() == next && next <= until && until > 0;
+                    logged = nextOf(in)) {
+                replay(logged, decode(logged));
+            }
+        }
+        return next > before;
     }
 
     /** Passes on the commands after the cut. */

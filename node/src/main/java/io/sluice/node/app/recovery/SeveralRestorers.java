@@ -1,5 +1,6 @@
 package io.sluice.node.app.recovery;
 
+import io.sluice.node.machine.assembly.CutTablet;
 import com.google.common.hash.Hashing;
 import io.sluice.api.v1.RestorePlan;
 import io.sluice.node.cluster.Formation;
@@ -92,7 +93,7 @@ record SeveralRestorers(Members members, RestorePlan plan, Staging staging, Rest
                 summaries.add(summary);
                 summary.loadRows(exchange.await(holder(number), name + "-" + number));
             }
-            step.run(new TabletCuts(Stream.<TabletCuts.Tablet>concat(Stream.of(catalog), summaries.stream())
+            step.run(new TabletCuts(Stream.<CutTablet>concat(Stream.of(catalog), summaries.stream())
                     .toList()));
         } finally {
             summaries.forEach(TabletSummary::close);

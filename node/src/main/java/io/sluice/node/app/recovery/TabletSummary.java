@@ -1,5 +1,6 @@
 package io.sluice.node.app.recovery;
 
+import io.sluice.node.machine.assembly.CutTablet;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.sluice.node.command.Command;
@@ -27,7 +28,7 @@ import java.util.function.Function;
  * A data tablet as all nodes of a restore in parts see it: a copy of its {@link TabletCuts#TABLES} from one moment.
  * Changes go to the tablet itself if this node has it, and are otherwise left to the node that does.
  */
-final class TabletSummary implements TabletCuts.Tablet, AutoCloseable {
+final class TabletSummary implements CutTablet, AutoCloseable {
     private final RocksStore copy;
     private final Optional<ReplayedTablet> own;
 

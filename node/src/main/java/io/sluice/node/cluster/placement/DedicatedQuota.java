@@ -33,6 +33,9 @@ record DedicatedQuota(Function<Query, Reply> catalog, int tabletsMax) {
             boolean exists = catalog.apply(new CatalogQuery.Locate(reserve.name())) instanceof CatalogReply.Placed;
             return exists || allows(reserve.name(), reserve.tablets());
         }
+        if (command instanceof CatalogCommand.BeginRelocation begin) {
+            return nameOf(begin.resource()).allMatch(name -> allows(name, 1));
+        }
         return !(command instanceof StreamCommand.Spread spread)
                 || nameOf(spread.stream()).allMatch(name -> allows(name, spread.dedicatedTablets()));
     }

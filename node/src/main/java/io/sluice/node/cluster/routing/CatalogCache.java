@@ -31,6 +31,10 @@ public final class CatalogCache {
     private final AccountCache accounts;
     private final Map<ResourceName, CatalogReply.Placed> names = new ConcurrentHashMap<>();
     private final Map<ResourceId, CatalogReply.IdMasks> idMasks = new ConcurrentHashMap<>();
+
+    /** The queues that a tablet has reported as relocated. */
+    private final Map<ResourceId, ResourceName> relocated = new ConcurrentHashMap<>();
+
     private final AtomicLong changes = new AtomicLong();
 
     private volatile @Nullable Described described;
@@ -68,6 +72,24 @@ public final class CatalogCache {
             }
         });
         return found;
+    }
+
+    /** Has {@link #tabletAfterRelocation} look a queue up from now on. */
+    void noteRelocated(ResourceId resource) {
+        if (relocated.size() >= NAMES_MAX) {
+            relocated.clear();
+        }
+        tablets.queryStale(TabletId.CATALOG, new CatalogQuery.GetName(resource), CatalogReply.Names.class)
+                .flatMap(found -> found.names().stream().findFirst())
+                .ifPresent(name -> relocated.put(resource, name));
+    }
+
+    /** For callers that have looked a queue up long ago, such as pipes. Empty unless it is known to have relocated. */
+    Optional<TabletId> tabletAfterRelocation(ResourceId resource) {
+        return Optional.ofNullable(relocated.get(resource))
+                .flatMap(this::placed)
+                .filter(placed -> placed.resource().equals(resource))
+                .map(CatalogReply.Placed::tablet);
     }
 
     /** The cluster; empty if this node has no replica of the catalog, or if the cluster is not founded yet. */

@@ -1,5 +1,6 @@
 package io.sluice.node.cluster.routing;
 
+import io.sluice.node.command.RejectionCode;
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
 import io.sluice.node.cluster.peer.Failures;
@@ -40,10 +41,11 @@ import java.util.function.Function;
  * Routes calls to the leader of their tablet. It is known from this node's replica, or else from other nodes. If
  * that knowledge is outdated or there is no leader, the call is retried after a short pause with the same request id
  * until its deadline. If this node cannot reach the leader, the call fails earlier, because other nodes may still reach
- * it.
+ * it. A call for a relocating queue waits for it, and follows it.
  */
 public final class TabletRouter implements Router {
     private static final Backoff BACKOFF = Backoff.doubling(10, 200);
+    private static final Backoff RELOCATION_BACKOFF = Backoff.doubling(2, 50);
     private static final long RETRY_MILLIS = 500;
     private static final String AWAITING_LEADER = "its leader has not responded";
 
@@ -113,15 +115,15 @@ public final class TabletRouter implements Router {
         Bytes item = new Bytes(EntryCodec.encodeItem(requestId, command));
         long begunNanos = System.nanoTime();
         long deadlineNanos = begunNanos + Math.min(callDeadlineNanos - begunNanos, COMMAND_NANOS_MAX);
-        Attempt attempt = new Attempt(tablet, command.formatMin(), deadlineNanos, leader -> {
+        Attempt attempt = new Attempt(tablet, command.addressee(), command.formatMin(), deadlineNanos, (at, leader) -> {
             long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
             OptionalLong waitLeft = waitMillis.isPresent()
                     ? OptionalLong.of(Math.max(0, waitMillis.getAsLong() - spentMillis))
                     : OptionalLong.empty();
             ForwardedCommand call = new ForwardedCommand(requestId, command, item, deadlineNanos, waitLeft, endWait);
             return leader.equals(members.self())
-                    ? local.execute(tablet, call)
-                    : channels.to(leader).execute(tablet, call);
+                    ? local.execute(at, call)
+                    : channels.to(leader).execute(at, call);
         });
         if (command.polledResource().isPresent()) {
             attempt.unheard =
@@ -136,13 +138,16 @@ public final class TabletRouter implements Router {
         if (!isUnderstood(tablet, query.formatMin())) {
             return laterFormat(tablet, query.formatMin());
         }
-        return begin(
+        Attempt attempt = new Attempt(
                 tablet,
+                query.addressee(),
                 query.formatMin(),
                 deadlineNanos,
-                leader -> leader.equals(members.self())
-                        ? local.query(tablet, query)
-                        : channels.to(leader).query(tablet, query, deadlineNanos));
+                (at, leader) -> leader.equals(members.self())
+                        ? local.query(at, query)
+                        : channels.to(leader).query(at, query, deadlineNanos));
+        attempt.start();
+        return attempt.result;
     }
 
     /**
@@ -243,11 +248,9 @@ public final class TabletRouter implements Router {
         return CompletableFuture.failedFuture(ProposeFailure.laterFormat(tablet, formatMin, format(tablet)));
     }
 
-    private CompletableFuture<Reply> begin(
-            TabletId tablet, int formatMin, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
-        Attempt attempt = new Attempt(tablet, formatMin, deadlineNanos, step);
-        attempt.start();
-        return attempt.result;
+    /** Sends a call to a tablet's leader. */
+    private interface Step {
+        CompletableFuture<Reply> send(TabletId tablet, NodeId leader);
     }
 
     /**
@@ -260,13 +263,15 @@ public final class TabletRouter implements Router {
 
     /** One call with its retries. */
     private final class Attempt {
-        private final TabletId tablet;
+        private volatile TabletId tablet;
+        private final Optional<ResourceId> addressee;
         private final int formatMin;
         private final long deadlineNanos;
-        private final Function<NodeId, CompletableFuture<Reply>> step;
+        private final Step step;
         private final CompletableFuture<Reply> result = new CompletableFuture<>();
         private volatile CompletableFuture<Reply> current = CompletableFuture.completedFuture(Reply.Done.DONE);
         private int failures;
+        private int relocationReplies;
         private long triedNanos;
         private long troubledNanos;
         private boolean retriedAtReachableLeader;
@@ -274,8 +279,9 @@ public final class TabletRouter implements Router {
         /** Set before the start; empty for calls that are simply cancelled when their caller goes. */
         private Optional<AbandonedPoll> unheard = Optional.empty();
 
-        Attempt(TabletId tablet, int formatMin, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
-            this.tablet = tablet;
+        Attempt(TabletId tablet, Optional<ResourceId> addressee, int formatMin, long deadlineNanos, Step step) {
+            this.tablet = addressee.flatMap(catalog::tabletAfterRelocation).orElse(tablet);
+            this.addressee = addressee;
             this.formatMin = formatMin;
             this.deadlineNanos = deadlineNanos;
             this.step = step;
@@ -330,13 +336,15 @@ public final class TabletRouter implements Router {
                 return;
             }
             trouble = AWAITING_LEADER;
-            CompletableFuture<Reply> reply = step.apply(leader.get());
+            CompletableFuture<Reply> reply = step.send(tablet, leader.get());
             current = reply;
             if (!leader.get().equals(members.self())) {
                 watch(leader.get(), reply);
             }
             var unused = reply.whenComplete((done, thrown) -> {
-                if (thrown == null) {
+                if (done instanceof Reply.Rejected rejected && isOfRelocation(rejected)) {
+                    follow(rejected);
+                } else if (thrown == null) {
                     if (!result.complete(done) && result.isCancelled()) {
                         unheard.ifPresent(poll -> poll.undo().accept(done));
                     }
@@ -347,6 +355,27 @@ public final class TabletRouter implements Router {
             if (result.isCancelled()) {
                 drop(reply);
             }
+        }
+
+        private static boolean isOfRelocation(Reply.Rejected rejected) {
+            return rejected.code() == RejectionCode.RELOCATING || rejected.code() == RejectionCode.RELOCATED;
+        }
+
+        /** The command has changed nothing. One for several resources cannot follow, so its sender packs it anew. */
+        private void follow(Reply.Rejected rejected) {
+            trouble = "the queue is relocating";
+            // A leader has answered, so the time without one begins again.
+            failures = 0;
+            if (rejected.code() == RejectionCode.RELOCATED) {
+                if (addressee.isEmpty()) {
+                    result.completeExceptionally(ProposeFailure.unknown("a queue has left " + tablet));
+                    return;
+                }
+                catalog.noteRelocated(addressee.get());
+                tablet = new TabletId(Integer.parseInt(rejected.detail()));
+            }
+            long millis = RELOCATION_BACKOFF.millisAfter(++relocationReplies);
+            var unused = timer.newTimeout(timeout -> tryOnce(), millis, TimeUnit.MILLISECONDS);
         }
 
         /** Checks periodically whether leadership has moved, because a frozen node does not report that it lost it. */

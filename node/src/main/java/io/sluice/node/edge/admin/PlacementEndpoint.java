@@ -1,5 +1,6 @@
 package io.sluice.node.edge.admin;
 
+import io.sluice.node.cluster.placement.RelocationAdministration;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.AbandonTabletRequest;
@@ -29,15 +30,26 @@ public record PlacementEndpoint(PlacementAdministration administration, AdminBin
     @Override
     public ServerServiceDefinition bindService() {
         var service = ServerServiceDefinition.builder(PlacementServiceGrpc.getServiceDescriptor());
-        binder.unary(
-                service,
-                PlacementServiceGrpc.getDescribePlacementMethod(),
-                (call, request) -> administration.describe(call.deadlineNanos()).thenApply(PlacementEndpoint::shown));
+        binder.unary(service, PlacementServiceGrpc.getDescribePlacementMethod(), (call, request) -> describe(call));
         binder.unary(service, PlacementServiceGrpc.getUpdatePlacementMethod(), this::update);
         binder.unary(service, PlacementServiceGrpc.getMoveReplicaMethod(), this::move);
         binder.unary(service, PlacementServiceGrpc.getCancelReplicaMoveMethod(), this::cancel);
         binder.unary(service, PlacementServiceGrpc.getAbandonTabletMethod(), this::abandon);
+        var relocations = new RelocationOperations(
+                new RelocationAdministration(administration), administration.catalog().router());
+        binder.unary(service, PlacementServiceGrpc.getRelocateQueueMethod(), relocations::relocate);
+        binder.unary(service, PlacementServiceGrpc.getCancelRelocationMethod(), relocations::cancel);
         return service.build();
+    }
+
+    private CompletableFuture<DescribePlacementResponse> describe(ApiCall call) {
+        return new RelocationAdministration(administration)
+                .describe()
+                .thenCompose(relocation -> administration.describe(call.deadlineNanos()).thenApply(report -> {
+                    DescribePlacementResponse.Builder response = shown(report);
+                    relocation.map(RelocationOperations::shown).ifPresent(response::setRelocation);
+                    return response.build();
+                }));
     }
 
     private CompletableFuture<UpdatePlacementResponse> update(ApiCall call, UpdatePlacementRequest request) {
@@ -88,7 +100,7 @@ public record PlacementEndpoint(PlacementAdministration administration, AdminBin
         return response.build();
     }
 
-    private static DescribePlacementResponse shown(PlacementReport report) {
+    private static DescribePlacementResponse.Builder shown(PlacementReport report) {
         DescribePlacementResponse.Builder response = DescribePlacementResponse.newBuilder()
                 .setReplicas(report.placement().replicas())
                 .setBalancing(!report.placement().balancingPaused())
@@ -107,7 +119,7 @@ public record PlacementEndpoint(PlacementAdministration administration, AdminBin
                     .setTotalBytes(move.totalBytes())
                     .setState(move.state());
         }
-        return response.build();
+        return response;
     }
 
     private static String name(Optional<PeerId> peer) {

@@ -1,5 +1,8 @@
 package io.sluice.node.leader.quota;
 
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -36,6 +39,11 @@ final class UsageSurvey {
     /** The bytes of the largest resources at two earlier moments, the older one first. */
     private final Deque<Sample> samples = new ArrayDeque<>();
 
+    /** The resource of the last relocation, and the first tablet on which this survey has met it. */
+    private Optional<ResourceId> relocating = Optional.empty();
+
+    private Optional<TabletId> relocatingOn = Optional.empty();
+
     /** The sums by account that a tablet last gave; absent if it has been silent since it was first asked. */
     private record Heard(long millis, Optional<Map<String, ResourceSize>> byAccount) {}
 
@@ -51,6 +59,10 @@ final class UsageSurvey {
         boolean complete = true;
         boolean settled = true;
         int furtherPages = 0;
+        relocating = cluster.query(TabletId.CATALOG, new CatalogQuery.GetRelocation())
+                .flatMap(reply -> ((CatalogReply.LastRelocation) reply).relocation())
+                .map(Relocation::resource);
+        relocatingOn = Optional.empty();
         List<TabletId> tablets = cluster.dataTablets();
         heard.keySet().retainAll(tablets);
         for (TabletId tablet : tablets) {
@@ -77,7 +89,7 @@ final class UsageSurvey {
         try {
             int pages = TabletSizes.forEach(
                     query -> cluster.query(tablet, query),
-                    size -> cluster.name(size.resource()).ifPresent(name -> {
+                    size -> cluster.name(size.resource()).filter(any -> counts(size.resource(), tablet)).ifPresent(name -> {
                         byAccount.merge(name.account(), size, ResourceSize::plus);
                         largest.add(new ResourceUsage(name, size, 0));
                     }));
@@ -86,6 +98,15 @@ final class UsageSurvey {
         } catch (ProposeFailure silent) {
             return 0;
         }
+    }
+
+    /** A survey can meet a relocating resource on two tablets, and its account would then seem to be over its quota. */
+    private boolean counts(ResourceId resource, TabletId tablet) {
+        if (!relocating.equals(Optional.of(resource))) {
+            return true;
+        }
+        relocatingOn = relocatingOn.or(() -> Optional.of(tablet));
+        return relocatingOn.equals(Optional.of(tablet));
     }
 
     private List<ResourceUsage> withGrowth(List<ResourceUsage> resources, long nowMillis) {

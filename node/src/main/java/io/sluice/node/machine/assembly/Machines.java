@@ -1,5 +1,6 @@
 package io.sluice.node.machine.assembly;
 
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.TabletMachine;
@@ -33,6 +34,7 @@ public final class Machines {
     /** Every table of a tablet. */
     public static final List<Table<?, ?>> TABLES = Stream.of(
                     TabletTables.ALL,
+ RelocationTables.ALL,
                     CatalogTables.ALL,
                     QueueTables.ALL,
                     FifoTables.ALL,

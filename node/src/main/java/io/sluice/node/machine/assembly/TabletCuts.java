@@ -1,5 +1,6 @@
 package io.sluice.node.machine.assembly;
 
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.TabletCommand;
@@ -63,6 +64,9 @@ public final class TabletCuts {
     public static final List<Table<?, ?>> TABLES = List.of(
             TabletTables.OUTBOX_CHANNELS,
             TabletTables.INBOX,
+ RelocationTables.LAST,
+ RelocationTables.RESIDENCES,
+ RelocationTables.HAND_OVERS,
             JournalTables.JOURNALS,
             JournalTables.CURSORS,
             QueueTables.SETTINGS,
@@ -75,20 +79,10 @@ public final class TabletCuts {
     /** Ids that are skipped, because the old cluster may have given them out after the cut. */
     private static final long IDS_SKIPPED = 1L << 24;
 
-    private final List<? extends Tablet> tablets;
-
-    /** The rows of a tablet that nobody else uses. */
-    public interface Tablet {
-        <R> R read(Function<View, R> read);
-
-        void write(Consumer<Tx> write);
-
-        /** Applies a command as one more entry. */
-        void apply(Command command);
-    }
+    private final List<? extends CutTablet> tablets;
 
     /** @param tablets by number, as many as the catalog knows */
-    public TabletCuts(List<? extends Tablet> tablets) {
+    public TabletCuts(List<? extends CutTablet> tablets) {
         this.tablets = List.copyOf(tablets);
     }
 
@@ -99,11 +93,13 @@ public final class TabletCuts {
                 .orElse(0);
     }
 
-    /**
-     * Takes a command from after the cut of a tablet, and applies it if it brings messages that their sender no longer
-     * has.
-     */
-    public void completeDelivery(TabletId to, Command command) {
+    /** Its steps precede {@link #completeDelivery}. */
+    public RelocationCuts relocations() {
+        return new RelocationCuts(tablets);
+    }
+
+    /** Whether a command from after the cut of a tablet brings messages that their sender no longer has. */
+    public boolean isOwed(TabletId to, Command command) {
         boolean owed = false;
         if (command instanceof TabletCommand.Accept accept) {
             owed = accept.first() < channel(accept.from().value(), to.value()).first();
@@ -121,7 +117,7 @@ public final class TabletCuts {
                     .orElse(source.value() < cluster().nextResource() ? Long.MAX_VALUE : 0);
 
             long revision = tablets.stream()
-                    .flatMap(tablet -> get(tablet, TopicTables.STATES, new Keys.OfResource(source)).stream())
+                    .flatMap(tablet -> tablet.get(TopicTables.STATES, new Keys.OfResource(source)).stream())
                     .mapToLong(TopicStateRow::revision)
                     .max()
                     .orElse(Long.MAX_VALUE);
@@ -129,7 +125,12 @@ public final class TabletCuts {
             owed = deliver.batch().targets().stream().allMatch(target -> target.replay() < revision)
                     && deliver.batch().items().stream().anyMatch(item -> item.number() < first);
         }
-        if (owed) {
+        return owed;
+    }
+
+    /** Takes a command from after the cut of a tablet, and applies it if it is owed. */
+    public void completeDelivery(TabletId to, Command command) {
+        if (isOwed(to, command)) {
             // At the cut a queue may be fuller than when it took these, and no sender would try again.
             tablets.get(to.value())
                     .apply(
@@ -150,7 +151,8 @@ public final class TabletCuts {
         for (int tablet = 0; tablet < tablets.size(); tablet++) {
             rewindReceivers(tablet);
         }
-        resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
+        relocations().endInCatalog();
+        catalog().resources(CatalogTables.RESOURCES).forEach(this::checkRows);
         tablets.forEach(TabletCuts::skipRevisions);
         tablets.forEach(TabletCuts::forgetProgress);
         pauseOutsideCalls();
@@ -193,12 +195,12 @@ public final class TabletCuts {
     public void begin(long pointMillis, long nowMillis) {
         Downtimes downtimes = catalog().read(TabletTables::downtimes).and(pointMillis, nowMillis);
         long millis = downtimes.restoredMillis();
-        for (Tablet tablet : tablets) {
-            for (Keys.OfResource queue : resources(tablet, QueueTables.STATES)) {
-                long next = get(tablet, QueueTables.STATES, queue).orElseThrow().nextSequence();
+        for (CutTablet tablet : tablets) {
+            for (Keys.OfResource queue : tablet.resources(QueueTables.STATES)) {
+                long next = tablet.get(QueueTables.STATES, queue).orElseThrow().nextSequence();
                 beginEpoch(queue, new Epochs.Start(0, next, millis));
             }
-            for (Keys.OfResource topic : resources(tablet, TopicTables.STATES)) {
+            for (Keys.OfResource topic : tablet.resources(TopicTables.STATES)) {
                 beginEpoch(
                         topic,
                         new Epochs.Start(
@@ -206,7 +208,7 @@ public final class TabletCuts {
             }
             tablet.apply(new TabletCommand.RaiseFormat(Format.NEWEST, downtimes));
         }
-        resources(catalog(), StreamTables.DEFINITIONS).forEach(stream -> beginEpochOfShards(stream, millis));
+        catalog().resources(StreamTables.DEFINITIONS).forEach(stream -> beginEpochOfShards(stream, millis));
     }
 
     /** The old cluster may have made further shards too. */
@@ -214,8 +216,8 @@ public final class TabletCuts {
         ResourceId id = stream.resource();
         int nextShard = 0;
         for (Keys.InResource key :
-                keys(catalog(), StreamTables.SHARDS, new Keys.InResource(id, 0), new Keys.InResource(id, -1L))) {
-            ShardPlacement shard = get(catalog(), StreamTables.SHARDS, key).orElseThrow();
+                catalog().keys(StreamTables.SHARDS, new Keys.InResource(id, 0), new Keys.InResource(id, -1L))) {
+            ShardPlacement shard = catalog().get(StreamTables.SHARDS, key).orElseThrow();
             if (shard.closedMillis() == Long.MAX_VALUE) {
                 beginEpoch(stream, new Epochs.Start(shard.index(), Math.max(1, shardEnd(id, shard.index())), millis));
             }
@@ -231,12 +233,10 @@ public final class TabletCuts {
     /** The old cluster may still run, and deliver the same items to the same endpoints, handlers and buckets. */
     private void pauseOutsideCalls() {
         catalog().write(tx -> tx.put(CatalogTables.RESTORE_PAUSE, ONLY, EmptyRow.MARK));
-        for (Keys.TextIn key : keys(
-                catalog(),
-                StreamTables.PIPES,
+        for (Keys.TextIn key : catalog().keys(StreamTables.PIPES,
                 new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
                 new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
-            get(catalog(), StreamTables.PIPES, key)
+            catalog().get(StreamTables.PIPES, key)
                     .filter(pipe -> pipe.target().leavesCluster() && !pipe.paused())
                     .ifPresent(pipe -> catalog()
                             .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, Pipe.RESTORED))));
@@ -244,9 +244,9 @@ public final class TabletCuts {
     }
 
     /** The old cluster has given out the next sequences too. */
-    private void maskNewMessages(Tablet tablet, ClusterRow cluster) {
-        for (Keys.OfResource queue : resources(tablet, QueueTables.STATES)) {
-            QueueStateRow state = get(tablet, QueueTables.STATES, queue).orElseThrow();
+    private void maskNewMessages(CutTablet tablet, ClusterRow cluster) {
+        for (Keys.OfResource queue : tablet.resources(QueueTables.STATES)) {
+            QueueStateRow state = tablet.get(QueueTables.STATES, queue).orElseThrow();
             catalog().write(tx -> {
                 IdMaskRules.maskNewMessages(tx, cluster, queue.resource(), 0, state.nextSequence());
                 IdMaskRules.maskNewMessages(
@@ -257,39 +257,39 @@ public final class TabletCuts {
                         QueueTables.DELAYED_SPACE | state.nextDelayed());
             });
         }
-        for (Keys.OfResource topic : resources(tablet, TopicTables.STATES)) {
+        for (Keys.OfResource topic : tablet.resources(TopicTables.STATES)) {
             long next = journal(topic.resource()).orElseThrow().next();
             catalog().write(tx -> IdMaskRules.maskNewMessages(tx, cluster, topic.resource(), 0, next));
         }
     }
 
     /** Subscriptions and replays take their ids from the revision, and receivers may have cursors for later ones. */
-    private static void skipRevisions(Tablet tablet) {
-        for (Keys.OfResource key : resources(tablet, TopicTables.STATES)) {
-            TopicStateRow state = get(tablet, TopicTables.STATES, key).orElseThrow();
+    private static void skipRevisions(CutTablet tablet) {
+        for (Keys.OfResource key : tablet.resources(TopicTables.STATES)) {
+            TopicStateRow state = tablet.get(TopicTables.STATES, key).orElseThrow();
             tablet.write(tx -> tx.put(TopicTables.STATES, key, state.withRevision(state.revision() + IDS_SKIPPED)));
         }
     }
 
     /** Receivers may lack what a topic has delivered but not trimmed, so it must begin at the front of its journal. */
-    private static void forgetProgress(Tablet tablet) {
+    private static void forgetProgress(CutTablet tablet) {
         tablet.write(tx -> tx.deleteRange(TopicTables.PROGRESS, Keys.OfResource.FIRST, Keys.OfResource.END));
     }
 
-    private void dropUnnamedOf(Tablet tablet) {
+    private void dropUnnamedOf(CutTablet tablet) {
         Stream.of(QueueTables.SETTINGS, TopicTables.STATES, StreamTables.HOSTED)
-                .flatMap(table -> resources(tablet, table).stream())
-                .filter(key -> get(catalog(), CatalogTables.RESOURCES, key).isEmpty())
+                .flatMap(table -> tablet.resources(table).stream())
+                .filter(key -> catalog().get(CatalogTables.RESOURCES, key).isEmpty())
                 .forEach(key -> tablet.apply(new TabletCommand.DropResource(key.resource())));
     }
 
     /** A receiver that is ahead of its sender would take the sender's next messages for repeated ones. */
     private void rewindReceivers(int number) {
-        Tablet tablet = tablets.get(number);
+        CutTablet tablet = tablets.get(number);
         for (int from = 0; from < Limits.TABLETS_MAX; from++) {
             Keys.OfNumber key = new Keys.OfNumber(from);
             long next = channel(from, number).next();
-            get(tablet, TabletTables.INBOX, key)
+            tablet.get(TabletTables.INBOX, key)
                     .filter(inbox -> inbox.next() > next)
                     .ifPresent(inbox -> tablet.write(tx -> tx.put(
                             TabletTables.INBOX,
@@ -300,16 +300,14 @@ public final class TabletCuts {
                                             .filter(sequence -> sequence < next)
                                             .toList()))));
         }
-        for (Keys.InLine key : keys(
-                tablet,
-                JournalTables.CURSORS,
+        for (Keys.InLine key : tablet.keys(JournalTables.CURSORS,
                 new Keys.InLine(Keys.OfResource.FIRST.resource(), 0, 0),
                 new Keys.InLine(Keys.OfResource.END.resource(), 0, 0))) {
             ResourceId source = new ResourceId(key.line());
             long next = isStream(source)
                     ? pipedEnd(source, Pipe.Cursor.of(key.number()))
                     : journal(source).map(JournalRow::next).orElse(0L);
-            if (get(tablet, JournalTables.CURSORS, key).orElseThrow().next() > next) {
+            if (tablet.get(JournalTables.CURSORS, key).orElseThrow().next() > next) {
                 tablet.write(tx -> tx.put(JournalTables.CURSORS, key, new CursorRow(next)));
             }
         }
@@ -317,17 +315,17 @@ public final class TabletCuts {
 
     /** Frees a name whose rows are gone, and has a stream's shards set up again if they differ from its definition. */
     private void checkRows(Keys.OfResource key) {
-        ResourceRow row = get(catalog(), CatalogTables.RESOURCES, key).orElseThrow();
+        ResourceRow row = catalog().get(CatalogTables.RESOURCES, key).orElseThrow();
         if (row.state() != ResourceRow.State.ACTIVE) {
             return;
         }
-        Tablet home = tablets.get(row.tablet().value());
-        Optional<StreamDefinition> stream = get(catalog(), StreamTables.DEFINITIONS, key);
+        CutTablet home = tablets.get(row.tablet().value());
+        Optional<StreamDefinition> stream = catalog().get(StreamTables.DEFINITIONS, key);
         if (stream.isPresent()) {
             reopenShards(key, stream.get());
             rewindCheckpoints(key.resource());
-        } else if (get(home, QueueTables.SETTINGS, key).isEmpty()
-                && get(home, TopicTables.STATES, key)
+        } else if (home.get(QueueTables.SETTINGS, key).isEmpty()
+                && home.get(TopicTables.STATES, key)
                         .map(TopicStateRow::deleted)
                         .orElse(true)) {
             catalog().apply(new CatalogCommand.Retire(key.resource()));
@@ -339,7 +337,7 @@ public final class TabletCuts {
         LongSummaryStatistics numbers = new LongSummaryStatistics();
         numbers.accept(revision.number());
         for (int number = 1; number < tablets.size(); number++) {
-            Optional<HostedShardsRow> hosted = get(tablets.get(number), StreamTables.HOSTED, key);
+            Optional<HostedShardsRow> hosted = tablets.get(number).get(StreamTables.HOSTED, key);
             if (revision.tablets().contains(new TabletId(number))) {
                 numbers.accept(hosted.map(HostedShardsRow::revision).orElse(0L));
             } else if (hosted.isPresent()) {
@@ -356,8 +354,8 @@ public final class TabletCuts {
     /** A checkpoint or a plan beyond the end of its shard would skip new records. */
     private void rewindCheckpoints(ResourceId stream) {
         for (Keys.InLine key :
-                keys(catalog(), StreamTables.LEASES, new Keys.InLine(stream, 0, 0), new Keys.InLine(stream, -1L, 0))) {
-            ShardLease lease = get(catalog(), StreamTables.LEASES, key).orElseThrow();
+                catalog().keys(StreamTables.LEASES, new Keys.InLine(stream, 0, 0), new Keys.InLine(stream, -1L, 0))) {
+            ShardLease lease = catalog().get(StreamTables.LEASES, key).orElseThrow();
             long end = shardEnd(stream, lease.shard());
             if (lease.plan().map(BatchPlan::end).orElse(lease.next()) > end) {
                 catalog()
@@ -371,7 +369,7 @@ public final class TabletCuts {
 
     /** The id of a group that the catalog has not seen will be given again. */
     private long pipedEnd(ResourceId stream, Pipe.Cursor cursor) {
-        long nextGroup = get(catalog(), StreamTables.DEFINITIONS, new Keys.OfResource(stream))
+        long nextGroup = catalog().get(StreamTables.DEFINITIONS, new Keys.OfResource(stream))
                 .orElseThrow()
                 .version();
         return cursor.group() < nextGroup ? cursor.firstItemOf(shardEnd(stream, cursor.shard())) : 0;
@@ -379,61 +377,45 @@ public final class TabletCuts {
 
     private long shardEnd(ResourceId stream, int shard) {
         Keys.InResource key = new Keys.InResource(stream, shard);
-        return get(catalog(), StreamTables.SHARDS, key)
-                .or(() -> get(catalog(), StreamTables.ARCHIVED, key).map(ArchivedShard::shard))
-                .flatMap(placed -> get(tablets.get(placed.tablet().value()), JournalTables.JOURNALS, key))
+        return catalog().get(StreamTables.SHARDS, key)
+                .or(() -> catalog().get(StreamTables.ARCHIVED, key).map(ArchivedShard::shard))
+                .flatMap(placed -> tablets.get(placed.tablet().value()).get(JournalTables.JOURNALS, key))
                 .map(JournalRow::next)
                 .orElse(0L);
     }
 
     private Optional<ShardLease> lease(ResourceId stream, Pipe.Cursor cursor) {
-        return get(catalog(), StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()))
+        return catalog().get(StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()))
                 .or(() -> catalog().read(view -> StreamTables.leaseSinceReset(view, stream, cursor)));
     }
 
     private boolean isStream(ResourceId resource) {
-        return get(catalog(), StreamTables.DEFINITIONS, new Keys.OfResource(resource))
+        return catalog().get(StreamTables.DEFINITIONS, new Keys.OfResource(resource))
                 .isPresent();
     }
 
     private OutboxChannelRow channel(int from, int to) {
         return from >= tablets.size()
                 ? OutboxChannelRow.EMPTY
-                : get(tablets.get(from), TabletTables.OUTBOX_CHANNELS, new Keys.OfNumber(to))
+                : tablets.get(from).get(TabletTables.OUTBOX_CHANNELS, new Keys.OfNumber(to))
                         .orElse(OutboxChannelRow.EMPTY);
     }
 
     /** The journal of a topic; empty if the topic does not exist. */
     private Optional<JournalRow> journal(ResourceId topic) {
         return tablets.stream()
-                .filter(tablet -> get(tablet, TopicTables.STATES, new Keys.OfResource(topic))
+                .filter(tablet -> tablet.get(TopicTables.STATES, new Keys.OfResource(topic))
                         .isPresent())
                 .findFirst()
-                .map(tablet -> get(tablet, JournalTables.JOURNALS, new Keys.InResource(topic, 0))
+                .map(tablet -> tablet.get(JournalTables.JOURNALS, new Keys.InResource(topic, 0))
                         .orElse(new JournalRow(1, 1, 0, Long.MAX_VALUE)));
     }
 
     private ClusterRow cluster() {
-        return get(catalog(), CatalogTables.CLUSTER, ONLY).orElseThrow();
+        return catalog().get(CatalogTables.CLUSTER, ONLY).orElseThrow();
     }
 
-    private Tablet catalog() {
+    private CutTablet catalog() {
         return tablets.get(0);
-    }
-
-    private static <K extends Comparable<K>, V> Optional<V> get(Tablet tablet, Table<K, V> table, K key) {
-        return tablet.read(view -> view.get(table, key));
-    }
-
-    private static List<Keys.OfResource> resources(Tablet tablet, Table<Keys.OfResource, ?> table) {
-        return keys(tablet, table, Keys.OfResource.FIRST, Keys.OfResource.END);
-    }
-
-    private static <K extends Comparable<K>, V> List<K> keys(Tablet tablet, Table<K, V> table, K from, K to) {
-        return tablet.read(view -> {
-            List<K> keys = new ArrayList<>();
-            view.scan(table, from, to, (key, row) -> keys.add(key));
-            return keys;
-        });
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.machine.catalog;
 
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.OutboxRules;
@@ -44,7 +45,7 @@ public final class CatalogInbox implements OutboxRules {
     }
 
     @Override
-    public void redirected(OutboxMessage message, ResourceId replacement, TabletId tablet, ApplyContext context) {
+    public void redirected(OutboxMessage message, TabletCommand.Replacement replacement, ApplyContext context) {
         // The catalog sends no outbox messages.
     }
 

@@ -87,6 +87,10 @@ public final class CatalogMachine implements KindRules {
             case CatalogCommand.ReserveDedicated reserve -> reserveDedicated(reserve, context);
             case CatalogCommand.SetQuota set -> AccountRules.setQuota(set, context);
             case CatalogCommand.SetQuotaReached set -> AccountRules.setReached(set, context);
+            case CatalogCommand.BeginRelocation begin -> Relocations.begin(begin, context);
+            case CatalogCommand.CancelRelocation cancel -> Relocations.cancel(cancel, context);
+            case CatalogCommand.EndRelocation end ->
+                Relocations.end(end, context, resource -> retire(new CatalogCommand.Retire(resource), context));
             case CatalogCommand.CountResources _ -> countResources(context);
         };
     }
@@ -170,7 +174,7 @@ public final class CatalogMachine implements KindRules {
         if (spares.size() < dedicated) {
             return StoredPlacement.needsSpares(dedicated);
         }
-        Optional<TabletId> tablet = spares.stream().findFirst().or(() -> emptiestReady(tx));
+        Optional<TabletId> tablet = spares.stream().findFirst().or(() -> TabletChoice.emptiest(tx, StoredPlacement.sharedTablets(tx), name, context.moment().format()));
         if (tablet.isEmpty()) {
             return new Reply.Rejected(RejectionCode.NOT_READY, "no data tablet is ready yet");
         }
@@ -182,7 +186,7 @@ public final class CatalogMachine implements KindRules {
         tx.put(CatalogTables.CLUSTER, ONLY, cluster.withResources(resource.value() + 1, cluster.resources() + 1));
         tx.put(CatalogTables.NAMES, CatalogTables.nameKey(name), new NameRow(resource, 0));
         tx.put(CatalogTables.RESOURCES, new Keys.OfResource(resource), row);
-        count(tx, tablet.get(), 1);
+        TabletChoice.count(tx, tablet.get(), 1);
         AccountRules.countResources(context);
         StoredPlacement.dedicate(tx, spares, resource, context.nowMillis());
         context.catalogChanged();
@@ -219,7 +223,7 @@ public final class CatalogMachine implements KindRules {
         if (row.isPresent() && row.get().state() == State.RETIRED) {
             tx.delete(CatalogTables.RESOURCES, new Keys.OfResource(command.resource()));
             tx.delete(CatalogTables.RETIRED, new Keys.OfResource(command.resource()));
-            count(tx, row.get().tablet(), -1);
+            TabletChoice.count(tx, row.get().tablet(), -1);
             StoredPlacement.release(tx, command.resource());
             ClusterRow cluster = tx.get(CatalogTables.CLUSTER, ONLY).orElseThrow();
             tx.put(CatalogTables.CLUSTER, ONLY, cluster.withResources(cluster.nextResource(), cluster.resources() - 1));
@@ -322,7 +326,7 @@ public final class CatalogMachine implements KindRules {
                 .put(
                         CatalogTables.RESOURCES,
                         new Keys.OfResource(resource),
-                        new ResourceRow(row.get().name(), row.get().tablet(), to));
+                        new ResourceRow(row.get().name(), row.get().tablet(), to, row.get().relocation()));
         context.catalogChanged(row.get().name());
         return Reply.Done.DONE;
     }
@@ -332,22 +336,6 @@ public final class CatalogMachine implements KindRules {
         List<TabletId> unavailable = StoredPlacement.get(tx).unavailable();
         return !Collections.disjoint(TabletContents.tabletsOf(tx, resource, row), unavailable)
                 && !unavailable.containsAll(StoredPlacement.sharedTablets(tx));
-    }
-
-    /** The shared tablet with the fewest resources; on a tie, the one with the smallest number. */
-    private static Optional<TabletId> emptiestReady(Tx tx) {
-        return StoredPlacement.sharedTablets(tx).stream()
-                .min(Comparator.<TabletId>comparingLong(
-                                tablet -> tx.get(CatalogTables.TABLETS, new Keys.OfNumber(tablet.value()))
-                                        .orElseThrow()
-                                        .resources())
-                        .thenComparing(Comparator.naturalOrder()));
-    }
-
-    private static void count(Tx tx, TabletId tablet, int change) {
-        Keys.OfNumber key = new Keys.OfNumber(tablet.value());
-        TabletRow row = tx.get(CatalogTables.TABLETS, key).orElseThrow();
-        tx.put(CatalogTables.TABLETS, key, new TabletRow(row.members(), row.confirmed(), row.resources() + change));
     }
 
     private static Optional<ResourceRow> resource(Tx tx, ResourceId resource) {

@@ -1,5 +1,6 @@
 package io.sluice.node.machine.catalog;
 
+import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.RejectionCode;
@@ -36,6 +37,7 @@ final class CatalogQueries {
     Reply answer(CatalogQuery query, ReadContext context) {
         return switch (query) {
             case CatalogQuery.GetOrigin _ -> getOrigin(context);
+            case CatalogQuery.GetRelocation _ -> new CatalogReply.LastRelocation(Relocations.last(context.view()));
             case CatalogQuery.FindKey find -> AccessKeys.find(find, context.view());
             case CatalogQuery.ListKeys list -> AccessKeys.list(list, context.view());
             case CatalogQuery.Locate locate -> locate(locate, context);
@@ -56,9 +58,7 @@ final class CatalogQueries {
     private Reply locate(CatalogQuery.Locate query, ReadContext context) {
         return context.view()
                 .get(CatalogTables.NAMES, CatalogTables.nameKey(query.name()))
-                .flatMap(name -> resource(context.view(), name.resource())
-                        .filter(row -> row.state() == State.ACTIVE)
-                        .<Reply>map(row -> new CatalogReply.Placed(name.resource(), row.tablet(), true)))
+                .flatMap(name -> placed(context.view(), name.resource(), false))
                 .orElseGet(() -> new Reply.Rejected(
                         RejectionCode.RESOURCE_MISSING, query.name().name()));
     }
@@ -132,11 +132,20 @@ final class CatalogQueries {
 
     /** Finds the active resource that has a name now, in the account of another resource. */
     private Reply findReplacement(CatalogQuery.FindReplacement query, ReadContext context) {
-        return resource(context.view(), query.neighbour())
-                .map(ResourceRow::name)
-                .map(near -> new ResourceName(near.kind(), near.account(), query.name()))
-                .map(name -> locate(new CatalogQuery.Locate(name), context))
+        View view = context.view();
+        return placed(view, query.original(), Relocations.isRelocating(view, query.original()))
+                .or(() -> resource(view, query.neighbour())
+                        .map(ResourceRow::name)
+                        .map(near -> new ResourceName(near.kind(), near.account(), query.name()))
+                        .map(name -> locate(new CatalogQuery.Locate(name), context)))
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, query.name()));
+    }
+
+    private static Optional<Reply> placed(View view, ResourceId resource, boolean relocating) {
+        return resource(view, resource)
+                .filter(row -> row.state() == State.ACTIVE)
+                .map(row -> new CatalogReply.Placed(
+                        resource, row.tablet(), true, QueueLimits.NONE, row.relocation(), relocating));
     }
 
     private Reply getName(CatalogQuery.GetName query, ReadContext context) {

@@ -40,8 +40,9 @@ final class TabletContents {
     }
 
     /**
-     * A stream stays, and a new revision opens its lost shards again. Every other resource is deleted. Looks at as many
-     * resources as the entry may, and returns the next if there are more.
+     * A stream stays, and a new revision opens its lost shards again. Every other resource is deleted, except a
+     * relocating queue: its target may have it, and the end of the relocation tells. Looks at as many resources as the
+     * entry may, and returns the next if there are more.
      */
     static Optional<ResourceId> abandon(
             TabletId tablet, ResourceId from, ApplyContext context, Consumer<ResourceId> retire) {
@@ -51,7 +52,8 @@ final class TabletContents {
         context.tx().scan(CatalogTables.RESOURCES, new Keys.OfResource(from), Keys.OfResource.END, (key, row) -> {
             if (left[0]-- == 0) {
                 next.add(key.resource());
-            } else if (isOn(tablet, context.tx(), key.resource(), row)) {
+            } else if (isOn(tablet, context.tx(), key.resource(), row)
+                    && !Relocations.isRelocating(context.tx(), key.resource())) {
                 held.put(key.resource(), row);
             }
             return next.isEmpty();

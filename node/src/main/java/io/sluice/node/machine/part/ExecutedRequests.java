@@ -1,5 +1,6 @@
 package io.sluice.node.machine.part;
 
+import io.sluice.node.state.Table;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.state.Keys;
@@ -28,6 +29,7 @@ final class ExecutedRequests {
     /** Above this, new requests are refused. A tablet would have to execute 28,000 calls a second. */
     private static final int SIZE_MAX = 4_000_000;
 
+    private final Table<Keys.OfNumber, ExecutedRequestsRow> table;
     private final Deque<Bucket> buckets = new ArrayDeque<>();
     private final List<Long> added = new ArrayList<>();
     private long addedMillis;
@@ -39,10 +41,14 @@ final class ExecutedRequests {
         long lastMillis;
     }
 
+    ExecutedRequests(Table<Keys.OfNumber, ExecutedRequestsRow> table) {
+        this.table = table;
+    }
+
     void open(View view) {
         buckets.clear();
         added.clear();
-        view.scan(TabletTables.EXECUTED_REQUESTS, new Keys.OfNumber(0), new Keys.OfNumber(-1L), (key, row) -> {
+        view.scan(table, new Keys.OfNumber(0), new Keys.OfNumber(-1L), (key, row) -> {
             load(key.value(), row);
             return true;
         });
@@ -67,6 +73,17 @@ final class ExecutedRequests {
         return false;
     }
 
+    boolean hasHash(long hash) {
+        return buckets.stream().anyMatch(bucket -> bucket.hashes.contains(hash));
+    }
+
+    /** Stores a row under the next number. Only for a table that {@link #add} never writes to. */
+    void append(Tx tx, ExecutedRequestsRow row) {
+        long number = buckets.isEmpty() ? 1 : buckets.getLast().lastIndex + 1;
+        tx.put(table, new Keys.OfNumber(number), row);
+        load(number, row);
+    }
+
     boolean isFull() {
         return size() > SIZE_MAX;
     }
@@ -75,14 +92,14 @@ final class ExecutedRequests {
     void end(Tx tx, long index, long nowMillis) {
         if (!added.isEmpty()) {
             ExecutedRequestsRow row = new ExecutedRequestsRow(addedMillis, added);
-            tx.insert(TabletTables.EXECUTED_REQUESTS, new Keys.OfNumber(index), row);
+            tx.insert(table, new Keys.OfNumber(index), row);
             load(index, row);
             added.clear();
         }
         while (!buckets.isEmpty() && isDue(buckets.getFirst(), nowMillis)) {
             Bucket oldest = buckets.removeFirst();
             tx.deleteRange(
-                    TabletTables.EXECUTED_REQUESTS,
+                    table,
                     new Keys.OfNumber(oldest.firstIndex),
                     new Keys.OfNumber(oldest.lastIndex + 1));
         }
@@ -117,13 +134,6 @@ final class ExecutedRequests {
     }
 
     private static long hash(RequestId id, long fingerprint) {
-        return mix(mix(mix(id.client()) + id.call()) + fingerprint) | 1;
-    }
-
-    /** The finalizer of SplitMix64. Its results are stored, so it must never change. */
-    private static long mix(long value) {
-        long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-        return mixed ^ (mixed >>> 31);
+        return Hashes.mix(Hashes.mix(Hashes.mix(id.client()) + id.call()) + fingerprint) | 1;
     }
 }

@@ -26,6 +26,15 @@ public final class Outbox {
         tx.put(TabletTables.OUTBOX_CHANNELS, key(to), new OutboxChannelRow(channel.first(), channel.next() + 1));
     }
 
+    /** Sequence of the message that was added last. */
+    public static long lastSequence(View view, TabletId to) {
+        return channel(view, to).next() - 1;
+    }
+
+    public static boolean isSettled(View view, TabletId to, long sequence) {
+        return sequence < channel(view, to).first();
+    }
+
     /** Number of messages that wait for a tablet. */
     public static long waiting(View view, TabletId to) {
         OutboxChannelRow channel = channel(view, to);

@@ -1,5 +1,6 @@
 package io.sluice.node.machine.part;
 
+import io.sluice.node.state.tablet.ExecutedRequestsRow;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Format;
@@ -24,7 +25,11 @@ public final class ReplyWindow {
     private static final int SINGLE_DELETES_MAX = 1_000;
 
     private final RequestRing ring = new RequestRing();
-    private final ExecutedRequests executed = new ExecutedRequests();
+    private final ExecutedRequests executed = new ExecutedRequests(TabletTables.EXECUTED_REQUESTS);
+
+    /** Requests that other tablets have executed, before a queue relocated from there. */
+    private final ExecutedRequests inherited = new ExecutedRequests(TabletTables.INHERITED_REQUESTS);
+
     private final List<RepliesRow.Kept> current = new ArrayList<>();
     private long currentIndex = -1;
     private long currentMillis;
@@ -33,6 +38,7 @@ public final class ReplyWindow {
     public void open(View view) {
         ring.clear();
         executed.open(view);
+        inherited.open(view);
         current.clear();
         view.scan(TabletTables.REPLIES, new Keys.OfNumber(0), new Keys.OfNumber(-1L), (key, row) -> {
             row.replies().forEach(kept -> ring.add(kept.requestId(), key.value(), row.millis()));
@@ -48,12 +54,16 @@ public final class ReplyWindow {
 
     /** Whether a request is known to have been executed. */
     public boolean knows(RequestId requestId) {
-        return ring.find(requestId) >= 0 || executed.contains(requestId, currentMillis);
+        return ring.find(requestId) >= 0 || wasExecuted(requestId);
+    }
+
+    private boolean wasExecuted(RequestId requestId) {
+        return executed.contains(requestId, currentMillis) || inherited.contains(requestId, currentMillis);
     }
 
     /** Why a request without a kept reply must not run. */
     public Optional<Reply> refusal(RequestId requestId) {
-        if (executed.contains(requestId, currentMillis)) {
+        if (wasExecuted(requestId)) {
             return Optional.of(new Reply.Rejected(RejectionCode.REQUEST_ID_EXPIRED));
         }
         return executed.isFull() ? Optional.of(new Reply.Rejected(RejectionCode.REQUEST_IDS_FULL)) : Optional.empty();
@@ -79,9 +89,30 @@ public final class ReplyWindow {
     }
 
     /** Keeps the answer to a request of the current entry. */
-    public void keep(RequestId requestId, Reply reply) {
-        ring.add(requestId, currentIndex, currentMillis);
-        current.add(new RepliesRow.Kept(requestId, reply));
+    public void keep(RepliesRow.Kept kept) {
+        ring.add(kept.requestId(), currentIndex, currentMillis);
+        current.add(kept);
+    }
+
+    public boolean canInherit() {
+        return !inherited.isFull();
+    }
+
+    /** Keeps an answer of another tablet, as if the current entry had given it. A queue that returns brings its own. */
+    public void inherit(RepliesRow.Kept kept) {
+        if (ring.find(kept.requestId()) < 0) {
+            keep(kept);
+        }
+    }
+
+    /** Remembers requests of another tablet for as long as that one would. */
+    public void inherit(Tx tx, ExecutedRequestsRow row) {
+        List<Long> unknown = row.hashes().stream()
+                .filter(hash -> !executed.hasHash(hash) && !inherited.hasHash(hash))
+                .toList();
+        if (!unknown.isEmpty()) {
+            inherited.append(tx, new ExecutedRequestsRow(row.millis(), unknown));
+        }
     }
 
     /** Ends the entry: stores its replies, and removes entries that are too old or too many. */
@@ -112,6 +143,7 @@ public final class ReplyWindow {
             tx.deleteRange(TabletTables.REPLIES, new Keys.OfNumber(first), new Keys.OfNumber(last + 1));
         }
         executed.end(tx, currentIndex, currentMillis);
+        inherited.end(tx, currentIndex, currentMillis);
         currentIndex = -1;
     }
 }

@@ -1,5 +1,8 @@
 package io.sluice.node.machine.queue;
 
+import io.sluice.node.machine.relocation.Residences;
+import io.sluice.node.machine.relocation.Routes;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.OutboxRules;
@@ -20,7 +23,8 @@ public final class QueueInbox implements OutboxRules {
         if (!(outboxMessage instanceof OutboxMessage.Message message)) {
             return false;
         }
-        Optional<QueueLedger> to = QueueLedger.of(context, message.to());
+        Optional<QueueLedger> to = QueueLedger.of(context, message.to())
+                .filter(any -> Residences.takes(context.tx(), message, from, context.nowMillis()));
         to.ifPresent(ledger -> arrive(message, from, ledger, context));
         return to.isPresent();
     }
@@ -35,18 +39,25 @@ public final class QueueInbox implements OutboxRules {
         }
     }
 
-    /** Redirects this message and later ones: their queue is deleted, and another one has its name. */
+    /** Redirects this message and later ones: their queue has relocated, or is deleted and another has its name. */
     @Override
-    public void redirected(OutboxMessage outboxMessage, ResourceId replacement, TabletId tablet, ApplyContext context) {
+    public void redirected(OutboxMessage outboxMessage, TabletCommand.Replacement to, ApplyContext context) {
         if (!(outboxMessage instanceof OutboxMessage.Message message)) {
             return;
         }
         if (message.isDeadLetter()) {
-            DeadLetters.inherited(message.from(), message.to(), replacement, tablet, context);
+            DeadLetters.inherited(message.from(), message.to(), to.resource(), to.tablet(), context);
         } else {
-            Moves.inherited(message, replacement, tablet, context);
+            Moves.inherited(message, to.resource(), to.tablet(), context);
         }
-        if (context.deliver(tablet, message.to(replacement)) && !message.isDeadLetter()) {
+        boolean arrived;
+        if (to.resource().equals(message.to())) {
+            arrived = context.forward(message, to);
+        } else {
+            new Routes(context.tx(), message).left(message.residence(), true);
+            arrived = context.deliver(to.tablet(), message.to(to.resource()));
+        }
+        if (arrived && !message.isDeadLetter()) {
             Moves.settled(message, false, context);
         }
     }
@@ -57,6 +68,7 @@ public final class QueueInbox implements OutboxRules {
         if (!(outboxMessage instanceof OutboxMessage.Message message)) {
             return;
         }
+        new Routes(context.tx(), message).left(message.residence(), refused);
         Optional<QueueLedger> home = QueueLedger.of(context, message.from());
         // A message that became a dead letter because its own time to live was over is not returned, but dropped.
         if (refused && home.isPresent() && !message.snapshot().history().isOver(context.runningMillis())) {

@@ -1,5 +1,8 @@
 package io.sluice.node.machine.queue;
 
+import io.sluice.node.machine.queue.move.Moves;
+import io.sluice.node.state.queue.ScheduleTables;
+import io.sluice.node.state.Tx;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
@@ -236,6 +239,17 @@ public final class QueueMachine implements KindRules {
     @Override
     public void drop(ResourceId resource, ApplyContext context) {
         QueueRemoval.drop(resource, context);
+    }
+
+    @Override
+    public void resume(ResourceId resource, ApplyContext context) {
+        Tx tx = context.tx();
+        QueueLedger.of(tx, resource).ifPresent(ledger -> context.level(FifoLedger.levelOf(tx, ledger, context.nowMillis())));
+        Moves.running(tx, resource)
+                .flatMap(number -> Moves.get(tx, resource, number))
+                .ifPresent(move -> context.moving(resource, Moves.nextMillis(move)));
+        tx.get(ScheduleTables.STATES, new Keys.OfResource(resource))
+                .ifPresent(schedules -> context.scheduled(resource, schedules.dueFloorMillis()));
     }
 
     @Override

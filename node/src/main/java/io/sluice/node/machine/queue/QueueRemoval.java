@@ -1,5 +1,8 @@
 package io.sluice.node.machine.queue;
 
+import io.sluice.node.model.Format;
+import io.sluice.node.state.tablet.RelocationTables;
+import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -69,6 +72,10 @@ final class QueueRemoval {
             Moves.drop(resource, context);
             ScheduleStore.drop(resource, context);
             Traces.drop(resource, context.tx());
+            if (context.moment().format() >= Format.RELOCATIONS) {
+                Routes.drop(context.tx(), resource);
+                context.tx().delete(RelocationTables.RESIDENCES, key);
+            }
             context.gone(resource);
         }
     }

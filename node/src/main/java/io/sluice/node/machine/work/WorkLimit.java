@@ -1,5 +1,6 @@
 package io.sluice.node.machine.work;
 
+import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.QueueCommand;
@@ -56,7 +57,9 @@ public record WorkLimit(long rows, long rangesDeleted, long bytes) {
         } else if (command instanceof QueueCommand.MoveSelected move) {
             return move.sequences().size();
         } else if (command instanceof TabletCommand.Accept accept) {
-            return accept.messages().size();
+            return accept.messages().stream()
+                    .mapToInt(message -> message instanceof OutboxMessage.CopyPart part ? part.changes().size() : 1)
+                    .sum();
         } else if (command instanceof TabletCommand.Settle settle) {
             return settle.count();
         } else if (command instanceof TabletCommand.Deliver deliver) {

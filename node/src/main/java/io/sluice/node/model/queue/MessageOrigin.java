@@ -28,8 +28,8 @@ public record MessageOrigin(
     public static final ResourceId NO_QUEUE = new ResourceId(0);
 
     /**
-     * Stands for the tablet that holds the message. Tablet 0 is free for this because it has no queues, and a queue
-     * never leaves its tablet.
+     * Stands for the tablet that holds the message. Tablet 0 is free for this because it has no queues. After a
+     * relocation it refuses the message, and the catalog tells where the queue is.
      */
     public static final TabletId HERE = TabletId.CATALOG;
 

@@ -1,5 +1,7 @@
 package io.sluice.node.state.catalog;
 
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.record.v1.RelocationRecord;
 import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.ValueCodec;
@@ -49,4 +51,6 @@ interface CatalogRowsCodec extends ValueCodec {
     MessageCodec<EncryptionKeys, EncryptionKeysRecord> encryptionKeys();
 
     MessageCodec<AccountState, AccountRecord> account();
+
+    MessageCodec<Relocation, RelocationRecord> relocation();
 }

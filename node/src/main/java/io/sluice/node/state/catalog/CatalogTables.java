@@ -1,5 +1,6 @@
 package io.sluice.node.state.catalog;
 
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceName;
@@ -97,6 +98,10 @@ public final class CatalogTables {
     public static final Table<Keys.Only, Long> COUNTED_RESOURCES =
             new Table<>(TableId.COUNTED_RESOURCES, Keys.ONLY, RowCodec.NUMBER);
 
+    /** Absent until the first relocation. */
+    public static final Table<Keys.Only, Relocation> RELOCATION =
+            new Table<>(TableId.RELOCATION, Keys.ONLY, ProtobufRowCodec.of(CODEC.relocation()));
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -117,7 +122,8 @@ public final class CatalogTables {
             EPOCHS,
             RESTORE_PAUSE,
             ACCOUNTS,
-            COUNTED_RESOURCES);
+            COUNTED_RESOURCES,
+ RELOCATION);
 
     private CatalogTables() {}
 

@@ -1,5 +1,7 @@
 package io.sluice.node.state.tablet;
 
+import java.util.Optional;
+import io.sluice.node.model.ResourceId;
 import io.sluice.codegen.Proto;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
@@ -14,9 +16,13 @@ public record RepliesRow(long millis, List<Kept> replies) {
         replies = List.copyOf(replies);
     }
 
-    /** A reply and the id of its request. */
+    /**
+     * A reply and the id of its request.
+     *
+     * @param addressee that of the command, whose relocation takes the reply along; absent in earlier formats
+     */
     public record Kept(
-            @Proto(value = "request_", inline = true) RequestId requestId, Reply reply) {}
+            @Proto(value = "request_", inline = true) RequestId requestId, Reply reply, Optional<ResourceId> addressee) {}
 
     int heapBytes() {
         int bytes = 64;

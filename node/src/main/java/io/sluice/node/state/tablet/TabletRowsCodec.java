@@ -1,5 +1,9 @@
 package io.sluice.node.state.tablet;
 
+import io.sluice.record.v1.CopyRecord;
+import io.sluice.record.v1.DepartureRouteRecord;
+import io.sluice.record.v1.ResidenceRecord;
+import io.sluice.record.v1.TabletRelocationRecord;
 import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.PipeCodec;
@@ -28,4 +32,12 @@ interface TabletRowsCodec extends QueueValueCodec, PipeCodec {
     MessageCodec<RepliesRow, RepliesRecord> replies();
 
     MessageCodec<ExecutedRequestsRow, ExecutedRequestsRecord> executedRequests();
+
+    MessageCodec<RelocationRow, TabletRelocationRecord> relocation();
+
+    MessageCodec<CopyRow, CopyRecord> copy();
+
+    MessageCodec<ResidenceRow, ResidenceRecord> residence();
+
+    MessageCodec<RouteRow, DepartureRouteRecord> route();
 }

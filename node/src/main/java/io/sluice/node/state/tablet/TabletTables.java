@@ -46,8 +46,12 @@ public final class TabletTables {
             ProtobufRowCodec.of(
                     CODEC.executedRequests(), row -> 64 + 28 * row.hashes().size()));
 
+    /** Those of other tablets, which came with relocated queues, by number. */
+    public static final Table<Keys.OfNumber, ExecutedRequestsRow> INHERITED_REQUESTS =
+            new Table<>(TableId.INHERITED_REQUESTS, Keys.NUMBER, EXECUTED_REQUESTS.rows());
+
     public static final List<Table<?, ?>> ALL =
-            List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT, EXECUTED_REQUESTS);
+            List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT, EXECUTED_REQUESTS, INHERITED_REQUESTS);
 
     private TabletTables() {}
 

@@ -425,7 +425,7 @@ final class TabletCutsTest {
         return rows.size();
     }
 
-    private static final class Rows implements TabletCuts.Tablet {
+    private static final class Rows implements CutTablet {
         private final MemoryStore store = new MemoryStore();
         private final Machine machine = Machines.create();
         private long index;

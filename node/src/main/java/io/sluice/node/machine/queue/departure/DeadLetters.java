@@ -121,7 +121,7 @@ public final class DeadLetters {
                 .ifPresent(row -> context.tx().put(QueueTables.REDRIVES, key, row.gone(context.nowMillis())));
     }
 
-    /** Redirects the dead letters of a queue: their target is deleted, and another queue has its name. */
+    /** Redirects the dead letters of a queue: their target has relocated, or another queue has its name. */
     public static void inherited(
             ResourceId queue, ResourceId target, ResourceId replacement, TabletId tablet, ApplyContext context) {
         Keys.OfResource key = new Keys.OfResource(queue);
@@ -130,7 +130,9 @@ public final class DeadLetters {
                 .filter(row -> row.target().equals(target))
                 .ifPresent(row -> {
                     context.tx().put(QueueTables.REDRIVES, key, row.to(replacement, tablet));
-                    context.send(TabletId.CATALOG, new OutboxMessage.Link(queue, replacement));
+                    if (!replacement.equals(target)) {
+context.send(TabletId.CATALOG, new OutboxMessage.Link(queue, replacement));
+}
                 });
     }
 }

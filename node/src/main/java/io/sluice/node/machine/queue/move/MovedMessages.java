@@ -37,14 +37,14 @@ final class MovedMessages {
             failure = Moves.NO_DESTINATION;
         } else if (!row.mayReturnTo(to.get().name())) {
             newSource = Optional.of(to.get().name());
-        } else if (!Moves.isChannelFull(to.get(), context.tx())) {
+        } else if (!Moves.isChannelFull(ledger.queue(), to.get(), context.tx())) {
             return to;
         }
         return Optional.empty();
     }
 
     void send(MessageSnapshot snapshot, Destination to, boolean picked) {
-        OutboxMessage message = new OutboxMessage.Message(
+        var message = new OutboxMessage.Message(
                 ledger.queue(), ledger.settings().row().name(), to.queue(), number, snapshot, picked, to.name());
         if (context.deliver(to.tablet(), message)) {
             arrived++;

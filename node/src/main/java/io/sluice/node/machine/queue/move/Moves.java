@@ -1,5 +1,6 @@
 package io.sluice.node.machine.queue.move;
 
+import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
@@ -221,8 +222,8 @@ public final class Moves {
     }
 
     /** Whether a move must wait because its destination is on another tablet and the outbox channel is full. */
-    static boolean isChannelFull(Destination to, View view) {
-        return Outbox.waiting(view, to.tablet()) >= Limits.OUTBOX_CHANNEL_MAX
+    static boolean isChannelFull(ResourceId from, Destination to, View view) {
+        return Outbox.waiting(view, Routes.channel(view, from, to.queue(), to.tablet())) >= Limits.OUTBOX_CHANNEL_MAX
                 && QueueLedger.of(view, to.queue()).isEmpty();
     }
 }

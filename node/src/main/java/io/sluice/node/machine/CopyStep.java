@@ -1,0 +1,171 @@
+package io.sluice.node.machine;
+
+import io.sluice.node.machine.relocation.ChangeRecorder;
+import java.util.Collection;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.state.tablet.CopyRow;
+import io.sluice.node.machine.relocation.CopyScan;
+import io.sluice.node.state.Keys;
+import io.sluice.node.model.Limits;
+import java.util.List;
+import java.util.Optional;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.state.tablet.RelocationRow;
+import io.sluice.node.state.tablet.RelocationTables;
+import io.sluice.node.model.RowChange;
+import java.util.SortedMap;
+import io.sluice.node.model.TabletId;
+import java.util.TreeMap;
+import io.sluice.node.state.View;
+
+/**
+ * What the source of a relocation does at the end of each entry: it sends the entry's changes, and takes the next step
+ * if the outbox has delivered what that step awaits. So the settled parts drive the copy, and no duty is needed.
+ */
+final class CopyStep {
+    /** Calls wait for so long at most, unless the target makes progress or has been offered the queue. */
+    private static final long HELD_MILLIS_MAX = 2_000;
+
+    /** Calls wait while the target is further behind, or a flooded queue would outrun its copy. */
+    private static final long BACKLOG_BYTES_MAX = 2 << 20;
+
+    private final ApplyContext context;
+    private final RelocationRow before;
+    private final TabletId target;
+    private final SortedMap<TabletId, CopyRow.Mark> sent = new TreeMap<>();
+    private final long settledMillis;
+    private List<CopyRow.Mark> awaited;
+    private CopyRow.Scan scan;
+    private RelocationRow.Stage stage;
+    private long heldUntilMillis;
+    private long parts;
+    private long waitingBytes;
+    private long unscannedBytes;
+
+    CopyStep(ApplyContext context, RelocationRow row, CopyRow copy) {
+        this.context = context;
+        before = row;
+        target = copy.target();
+        copy.sent().forEach(this::mark);
+        awaited = copy.awaited();
+        scan = copy.scan();
+        stage = row.stage();
+        heldUntilMillis = row.heldUntilMillis();
+        parts = row.parts();
+        waitingBytes = copy.backlog().waitingBytes();
+        unscannedBytes = copy.backlog().unscannedBytes();
+        settledMillis = copy.backlog().settledMillis();
+    }
+
+    /** The marks that the outbox has not settled yet. */
+    static List<CopyRow.Mark> unsettled(View view, Collection<CopyRow.Mark> marks) {
+        return marks.stream()
+                .filter(mark -> !Outbox.isSettled(view, mark.to(), mark.sequence()))
+                .toList();
+    }
+
+    /** @param recorded absent in the entry that begins the relocation */
+    void take(Optional<ChangeRecorder> recorded) {
+        recorded.ifPresentOrElse(this::sendChanges, this::markAllChannels);
+        if (stage == RelocationRow.Stage.CLOSED && context.nowMillis() >= heldUntilMillis) {
+            reopen();
+        } else if (stage == RelocationRow.Stage.COPYING && unsettled(context.tx(), awaited).isEmpty()) {
+            scanOrClose();
+        }
+        if (stage == RelocationRow.Stage.CLOSED && unsettled(context.tx(), sent.values()).isEmpty()) {
+            offer();
+        }
+        if (stage == RelocationRow.Stage.COPYING) {
+            boolean behind = Math.max(waitingBytes, unscannedBytes) > BACKLOG_BYTES_MAX;
+            heldUntilMillis = behind ? settledMillis + HELD_MILLIS_MAX : 0;
+        }
+        store();
+    }
+
+    private void sendChanges(ChangeRecorder recorder) {
+        recorder.sent().forEach(this::mark);
+        unscannedBytes += recorder.unscannedBytes();
+        List<RowChange> changes = recorder.changes();
+        if (!changes.isEmpty()) {
+            send(changes);
+        }
+    }
+
+    /** Any message that waits at the beginning may come from the queue. */
+    private void markAllChannels() {
+        Outbox.destinations(context.tx())
+                .forEach(to -> mark(lastMark(to)));
+    }
+
+    /** The next attempt waits for what has held this one up. */
+    private void reopen() {
+        stage = RelocationRow.Stage.COPYING;
+        awaited = List.copyOf(sent.values());
+    }
+
+    private void scanOrClose() {
+        if (CopyScan.hasEnded(scan)) {
+            stage = RelocationRow.Stage.CLOSED;
+            heldUntilMillis = context.nowMillis() + HELD_MILLIS_MAX;
+        } else if (!CopyScan.awaitsOldReplies(context.tx(), scan)) {
+            CopyScan step = new CopyScan(context.tx(), before.resource(), scan, context.moment().index());
+            long bytesBefore = waitingBytes;
+            // Even an empty part is sent, because its settlement starts the next step.
+            send(step.changes());
+            scan = step.position();
+            unscannedBytes = CopyScan.hasReachedReplies(scan)
+                    ? 0
+                    : Math.max(0, unscannedBytes - (waitingBytes - bytesBefore) / 2);
+            awaited = CopyScan.hasEnded(scan) ? List.copyOf(sent.values()) : List.of(lastMark(target));
+        }
+    }
+
+    /** The target has all other rows, and no message can come back to the queue any more. */
+    private void offer() {
+        sendPart(CopiedTables.heads(context.tx(), before.resource()), true);
+        stage = RelocationRow.Stage.OFFERED;
+        heldUntilMillis = Long.MAX_VALUE;
+        context.gone(before.resource());
+    }
+
+    private void send(List<RowChange> changes) {
+        int first = 0;
+        int bytes = 0;
+        for (int i = 0; i < changes.size(); i++) {
+            if (i > first && bytes + changes.get(i).bytes() > Limits.OUTBOX_BATCH_BYTES_MAX) {
+                sendPart(changes.subList(first, i), false);
+                first = i;
+                bytes = 0;
+            }
+            bytes += changes.get(i).bytes();
+        }
+        sendPart(changes.subList(first, changes.size()), false);
+    }
+
+    private void sendPart(List<RowChange> changes, boolean last) {
+        var part = new OutboxMessage.CopyPart(before.number(), before.resource(), parts++, context.moment(), changes, last);
+        context.send(target, part);
+        waitingBytes += part.bytes();
+        mark(lastMark(target));
+    }
+
+    private CopyRow.Mark lastMark(TabletId to) {
+        return new CopyRow.Mark(to, Outbox.lastSequence(context.tx(), to));
+    }
+
+    private void mark(CopyRow.Mark mark) {
+        sent.put(mark.to(), mark);
+    }
+
+    private void store() {
+        RelocationTables.putLast(
+                context.tx(), new RelocationRow(before.number(), before.resource(), stage, parts, heldUntilMillis, ""));
+        var backlog = new CopyRow.Backlog(waitingBytes, unscannedBytes, settledMillis);
+        context.tx()
+                .put(
+                        RelocationTables.COPY,
+                        new Keys.Only(),
+                        new CopyRow(target, scan, backlog, List.copyOf(sent.values()), awaited));
+    }
+}

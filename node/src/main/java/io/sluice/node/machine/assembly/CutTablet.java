@@ -1,0 +1,38 @@
+package io.sluice.node.machine.assembly;
+
+import java.util.ArrayList;
+import io.sluice.node.command.Command;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import io.sluice.node.state.Keys;
+import java.util.List;
+import java.util.Optional;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+
+/** The rows of a tablet that is being restored, and that nobody else uses. */
+public interface CutTablet {
+    <R> R read(Function<View, R> read);
+
+    void write(Consumer<Tx> write);
+
+    /** Applies a command as one more entry. */
+    void apply(Command command);
+
+    default <K extends Comparable<K>, V> Optional<V> get(Table<K, V> table, K key) {
+        return read(view -> view.get(table, key));
+    }
+
+    default List<Keys.OfResource> resources(Table<Keys.OfResource, ?> table) {
+        return keys(table, Keys.OfResource.FIRST, Keys.OfResource.END);
+    }
+
+    default <K extends Comparable<K>, V> List<K> keys(Table<K, V> table, K from, K to) {
+        return read(view -> {
+            List<K> keys = new ArrayList<>();
+            view.scan(table, from, to, (key, row) -> keys.add(key));
+            return keys;
+        });
+    }
+}
