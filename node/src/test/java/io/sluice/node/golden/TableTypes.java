@@ -1,5 +1,6 @@
 package io.sluice.node.golden;
 
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.item.ItemTables;
@@ -29,6 +30,7 @@ final class TableTypes {
     static List<Typed<?, ?>> all() {
         return Stream.of(
                         TabletTables.class,
+                        RelocationTables.class,
                         CatalogTables.class,
                         QueueTables.class,
                         FifoTables.class,

@@ -288,7 +288,7 @@ final class OutboxDispatcherTest {
 
         assertThat(visible(away, AGAIN)).isEqualTo(3);
         assertThat(visible(home, ORDERS)).isZero();
-        assertThat(road.asked).containsExactly(new CatalogQuery.FindReplacement(ORDERS, "dead"));
+        assertThat(road.asked).containsExactly(new CatalogQuery.FindReplacement(ORDERS, "dead", DEAD));
         assertThat(destinations(home)).doesNotContain(AWAY);
     }
 
