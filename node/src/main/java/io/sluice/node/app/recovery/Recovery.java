@@ -70,13 +70,7 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
             try {
                 List<ReplicaSet> sets = restorers.sets(replay(plan, founding.clusterId(), engine, restorers, tablets));
                 advanceCuts(staging, tablets, restorers, engine);
-                restorers.run("replayed", tablets, engine, cuts -> {
-                    cuts.relocations().endOnTablets();
-                    for (Map.Entry<Integer, ReplayedTablet> tablet : tablets.entrySet()) {
-                        tablet.getValue().readRest(staging.log(tablet.getKey()), cuts::completeDelivery);
-                    }
-                    cuts.dropUnnamed();
-                });
+                restorers.run("replayed", tablets, engine, cuts -> readRests(staging, tablets, restorers, cuts));
                 restorers.run(
                         "delivered",
                         tablets,
@@ -118,6 +112,23 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
                 return;
             }
         }
+    }
+
+    /** Takes from the entries after the cuts what would otherwise be on no tablet. */
+    private static void readRests(
+            Staging staging, SortedMap<Integer, ReplayedTablet> tablets, Restorers restorers, TabletCuts cuts)
+            throws IOException {
+        cuts.relocations().endOnTablets();
+        Set<String> refusals = new TreeSet<>();
+        for (Map.Entry<Integer, ReplayedTablet> tablet : tablets.entrySet()) {
+            TabletId id = new TabletId(tablet.getKey());
+            tablet.getValue().readRest(staging.log(id.value()), (index, command) -> {
+                cuts.completeDelivery(id, command);
+                refusals.addAll(cuts.refusals(id, command));
+            });
+        }
+        restorers.union("refusals", refusals).forEach(cuts::rememberRefusal);
+        cuts.dropUnnamed();
     }
 
     /** Comes last, so that the time of the replay does not age the data either. */

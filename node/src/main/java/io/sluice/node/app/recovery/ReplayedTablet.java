@@ -1,5 +1,6 @@
 package io.sluice.node.app.recovery;
 
+import io.sluice.node.machine.assembly.LaterCut;
 import io.sluice.node.machine.assembly.CutTablet;
 import io.sluice.node.machine.assembly.RelocationCuts;
 import io.sluice.api.v1.LogEntry;
@@ -106,25 +107,14 @@ final class ReplayedTablet implements CutTablet, AutoCloseable {
                 + 1;
     }
 
-    /**
-     * Moves the cut on as far as relocations need it: past each offer that another tablet has taken, and past each
-     * arrival that is followed by messages which nobody else has. Returns whether it has moved.
-     */
+    /** Replays up to the {@link LaterCut}, as far as the log goes. Returns whether there was anything to replay. */
     boolean advance(Path log, TabletCuts cuts) throws IOException {
-        long until = cuts.relocations().handedOverUntil(replica.tablet());
-        long opened = 0;
-        try (InputStream in = open(log)) {
-            for (LogEntry logged = nextOf(in); logged != null; logged = nextOf(in)) {
-                for (Entry.Item item : decode(logged).items()) {
-                    opened = RelocationCuts.opensQueue(item.command()) ? logged.getIndex() : opened;
-                    until = opened > until && cuts.isOwed(replica.tablet(), item.command()) ? opened : until;
-                }
-            }
-        }
+        LaterCut later = new LaterCut(cuts, replica.tablet());
+        readRest(log, later::read);
         long before = next;
         try (InputStream in = open(log)) {
             for (LogEntry logged = nextOf(in);
-                    logged != null && logged.getIndex() == next && next <= until && until > 0;
+                    logged != null && logged.getIndex() == next && next <= later.index().orElse(-1);
                     logged = nextOf(in)) {
                 replay(logged, decode(logged));
             }
@@ -132,11 +122,13 @@ final class ReplayedTablet implements CutTablet, AutoCloseable {
         return next > before;
     }
 
-    /** Passes on the commands after the cut. */
-    void readRest(Path log, BiConsumer<TabletId, Command> consumer) throws IOException {
+    /** Passes on the commands after the cut, each with the index of its entry. */
+    void readRest(Path log, BiConsumer<Long, Command> consumer) throws IOException {
         try (InputStream in = open(log)) {
             for (LogEntry logged = nextOf(in); logged != null; logged = nextOf(in)) {
-                decode(logged).items().forEach(item -> consumer.accept(replica.tablet(), item.command()));
+                for (Entry.Item item : decode(logged).items()) {
+                    consumer.accept(logged.getIndex(), item.command());
+                }
             }
         }
     }

@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import io.sluice.node.state.Tx;
 
 /**
- * Leaves each queue on one tablet, whichever steps of its relocations the cuts fell between. The cuts are first moved
- * on, until no tablet has opened a queue that its source has not offered.
+ * Leaves each queue on one tablet, whichever steps of its relocations the cuts fell between. Each tablet must have
+ * reached its {@link LaterCut} first.
  */
 public final class RelocationCuts {
     private static final Keys.Only ONLY = new Keys.Only();
@@ -41,17 +41,8 @@ public final class RelocationCuts {
         this.tablets = tablets;
     }
 
-    /** Whether a command may make a tablet open a queue. Messages for that queue in later commands need it. */
-    public static boolean opensQueue(Command command) {
-        return command instanceof TabletCommand.Accept accept
-                && accept.messages().stream().anyMatch(one -> one instanceof OutboxMessage.CopyPart part && part.last());
-    }
-
-    /**
-     * The entry up to which a tablet's log must be replayed, because another tablet has the queue as it was then. What
-     * has left the queue until then, such as dead letters, is in no other log.
-     */
-    public long handedOverUntil(TabletId source) {
+    /** The last entry of a tablet whose offer another one has taken; 0 for none. */
+    long handedOverUntil(TabletId source) {
         return tablets.stream()
                 .flatMap(tablet -> tablet.get(RelocationTables.HAND_OVERS, new Keys.OfNumber(source.value())).stream())
                 .reduce(0L, Math::max);

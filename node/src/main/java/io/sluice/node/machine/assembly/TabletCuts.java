@@ -1,5 +1,6 @@
 package io.sluice.node.machine.assembly;
 
+import io.sluice.node.machine.part.Inbox;
 import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
@@ -99,7 +100,7 @@ public final class TabletCuts {
     }
 
     /** Whether a command from after the cut of a tablet brings messages that their sender no longer has. */
-    public boolean isOwed(TabletId to, Command command) {
+    boolean isOwed(TabletId to, Command command) {
         boolean owed = false;
         if (command instanceof TabletCommand.Accept accept) {
             owed = accept.first() < channel(accept.from().value(), to.value()).first();
@@ -137,6 +138,34 @@ public final class TabletCuts {
                             command instanceof TabletCommand.Deliver deliver
                                     ? new TabletCommand.Deliver(deliver.batch().limitedFor(any -> false))
                                     : command);
+        }
+    }
+
+    /**
+     * Takes a command from after the cut of a tablet. If it settles messages as refused that are in the outbox at the
+     * cut, returns one text for each, for {@link #rememberRefusal}.
+     */
+    public List<String> refusals(TabletId from, Command command) {
+        if (!(command instanceof TabletCommand.Settle settle)) {
+            return List.of();
+        }
+        return settle.refused().stream()
+                .filter(sequence -> sequence < channel(from.value(), settle.to().value()).next())
+                .map(sequence -> from.value() + " " + settle.to().value() + " " + sequence)
+                .toList();
+    }
+
+    /**
+     * A receiver forgets a refusal once its sender has settled it. If the sender's cut is before that, it sends the
+     * message again, and the receiver would answer that it has it. Follows {@link #completeDelivery}.
+     */
+    public void rememberRefusal(String refusal) {
+        String[] words = refusal.split(" ", 3);
+        Keys.OfNumber from = new Keys.OfNumber(Long.parseLong(words[0]));
+        int to = Integer.parseInt(words[1]);
+        long sequence = Long.parseLong(words[2]);
+        if (to < tablets.size()) {
+            tablets.get(to).write(tx -> Inbox.rememberRefusal(tx, from, sequence));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.sluice.node.machine.part;
 
+import java.util.stream.Stream;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -47,5 +48,17 @@ public final class Inbox {
             tx.put(TabletTables.INBOX, key, after);
         }
         return answer;
+    }
+
+    /** Has a message that was offered before count as refused, when it is sent again. */
+    public static void rememberRefusal(Tx tx, Keys.OfNumber from, long sequence) {
+        tx.get(TabletTables.INBOX, from)
+                .filter(row -> sequence < row.next() && !row.refused().contains(sequence))
+                .ifPresent(row -> tx.put(
+                        TabletTables.INBOX,
+                        from,
+                        new InboxRow(
+                                row.next(),
+                                Stream.concat(row.refused().stream(), Stream.of(sequence)).sorted().toList())));
     }
 }
