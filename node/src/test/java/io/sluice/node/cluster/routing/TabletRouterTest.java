@@ -1,5 +1,15 @@
 package io.sluice.node.cluster.routing;
 
+import io.sluice.node.model.Bytes;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryTarget;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.command.TabletCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.HashedWheelTimer;
@@ -255,6 +265,49 @@ final class TabletRouterTest {
         }
     }
 
+    @Test
+    void aCallWaitsForARelocatingQueueAndFollowsIt() {
+        Relocating tablets = new Relocating();
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router =
+                    router(tablets, channels, new Reachability(MEMBERS, () -> 0), timer, DEFAULT_ELECTION_TIMEOUT);
+            long deadlineNanos = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+            Query peek = new QueueQuery.Peek(Relocating.QUEUE);
+
+            assertThat(router.query(Relocating.SOURCE, peek, deadlineNanos))
+                    .succeedsWithin(1, TimeUnit.MINUTES)
+                    .isEqualTo(Reply.Done.DONE);
+            assertThat(tablets.asked).containsExactly(1, 1, 2);
+
+            assertThat(router.query(Relocating.SOURCE, peek, deadlineNanos)).isCompleted();
+            assertThat(tablets.asked).as("the former tablet is not needed again").containsExactly(1, 1, 2, 2);
+        } finally {
+            timer.stop();
+        }
+    }
+
+    /** A topic would take a reply without the queue for its deletion, and drop the messages. */
+    @Test
+    void aDeliveryToSeveralQueuesFailsIfOneHasLeft() {
+        List<DeliveryTarget> targets = Stream.of(Relocating.QUEUE, new ResourceId(8))
+                .map(queue -> new DeliveryTarget(queue, 0, Bytes.EMPTY, false, List.of()))
+                .toList();
+        Command deliver = new TabletCommand.Deliver(new DeliveryBatch(new ResourceId(9), List.of(), targets));
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerChannels channels = new PeerChannels(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(
+                    new Relocating(), channels, new Reachability(MEMBERS, () -> 0), timer, DEFAULT_ELECTION_TIMEOUT);
+            long deadlineNanos = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+
+            assertFails(
+                    router.execute(Relocating.SOURCE, RequestId.NONE, deliver, deadlineNanos, OptionalLong.empty()),
+                    ProposeFailure.Kind.UNKNOWN);
+        } finally {
+            timer.stop();
+        }
+    }
+
     private static void assertFails(CompletableFuture<Reply> answer, ProposeFailure.Kind expected) {
         assertThat(answer)
                 .failsWithin(1, TimeUnit.MINUTES)
@@ -273,6 +326,40 @@ final class TabletRouterTest {
             Duration electionTimeout) {
         return new TabletRouter(
                 MEMBERS, tablets, tablets, channels, new CatalogCache(tablets), reachability, timer, electionTimeout);
+    }
+
+    /** The first call finds the queue closed on tablet 1. Later ones find that it has left for tablet 2. */
+    private static final class Relocating extends Leaderless {
+        static final ResourceId QUEUE = new ResourceId(7);
+        static final TabletId SOURCE = new TabletId(1);
+
+        final List<Integer> asked = new CopyOnWriteArrayList<>();
+
+        @Override
+        public boolean leads(TabletId tablet) {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
+            return query(tablet, new QueueQuery.Peek(QUEUE));
+        }
+
+        @Override
+        public CompletableFuture<Reply> query(TabletId tablet, Query query) {
+            asked.add(tablet.value());
+            RejectionCode code = asked.size() == 1 ? RejectionCode.RELOCATING : RejectionCode.RELOCATED;
+            return CompletableFuture.completedFuture(
+                    tablet.equals(SOURCE) ? new Reply.Rejected(code, "2") : Reply.Done.DONE);
+        }
+
+        @Override
+        public Optional<Reply> queryStale(TabletId tablet, Query query) {
+            return Optional.of(
+                    query instanceof CatalogQuery.GetName
+                            ? new CatalogReply.Names(List.of(new ResourceName(ResourceKind.QUEUE, "0", "q")), false)
+                            : new CatalogReply.Placed(QUEUE, new TabletId(2), true));
+        }
     }
 
     private static final class SilentLeader extends Leaderless {

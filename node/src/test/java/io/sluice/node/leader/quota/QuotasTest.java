@@ -94,6 +94,23 @@ final class QuotasTest implements ClusterReader {
     }
 
     @Test
+    void aRelocatingQueueThatIsMetOnBothTabletsCountsOnce() {
+        setBytes(FLOODING, 10_000);
+        CatalogReply.Placed queue = createQueue(FLOODING, "q");
+        TabletId target = new TabletId(3 - queue.tablet().value());
+        catalog.apply(
+                new CatalogCommand.BeginRelocation(queue.resource(), false, Optional.of(target), OptionalLong.of(0)));
+        OneTablet copy = tablets.get(target.value());
+        copy.apply(new QueueCommand.Create(queue.resource(), "q", new TreeMap<>(), new TreeMap<>()));
+        copy.apply(new QueueCommand.Send(queue.resource(), messages(6_000)));
+        send(queue, 6_000);
+
+        round();
+
+        assertThat(send(queue, 1)).isInstanceOf(QueueReply.Sent.class);
+    }
+
+    @Test
     void aDeposedLeaderRefusesNothingThatItsSuccessorMayHaveStored() {
         CatalogReply.Placed queue = createQueue(FLOODING, "q");
         send(queue, 2_000);
