@@ -25,6 +25,9 @@ public record RelocationDuty(Router router, Function<Relocation, Optional<String
     /** Takes one step of a relocation that the catalog records as active. */
     public CompletableFuture<?> step(Relocation relocation, long deadlineNanos) {
         RelocationCatalog catalog = new RelocationCatalog(router);
+        if (router.unavailable().contains(relocation.source())) {
+            return endIfArrived(relocation, deadlineNanos);
+        }
         boolean running = relocation.state() == Relocation.State.RUNNING;
         Optional<String> reason = running ? obstacle.apply(relocation) : Optional.empty();
         if (reason.isPresent()) {
@@ -39,6 +42,15 @@ public record RelocationDuty(Router router, Function<Relocation, Optional<String
                         ? CompletableFuture.allOf()
                         : holder(relocation, source, deadlineNanos)
                                 .thenCompose(holder -> end(relocation, holder, source.detail(), deadlineNanos)));
+    }
+
+    /** A queue that the target has opened is served there, without waiting for the source to come back. */
+    private CompletableFuture<Void> endIfArrived(Relocation relocation, long deadlineNanos) {
+        return new RelocationCatalog(router)
+                .status(relocation.target(), relocation.number(), relocation.resource(), deadlineNanos)
+                .thenCompose(target -> target.present()
+                        ? end(relocation, Optional.of(relocation.target()), "", deadlineNanos)
+                        : CompletableFuture.allOf());
     }
 
     /**
