@@ -125,7 +125,7 @@ final class ExecutedRequests {
         }
         Bucket newest = buckets.getLast();
         newest.lastIndex = index;
-        newest.lastMillis = row.millis();
+        newest.lastMillis = Math.max(newest.lastMillis, row.millis()); // inherited rows come in any order
         row.hashes().forEach(newest.hashes::add);
     }
 
