@@ -5,6 +5,7 @@ import io.sluice.node.state.Keys;
 import java.util.List;
 import java.util.Optional;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
@@ -80,7 +81,7 @@ public final class Routes {
     private void store(boolean keepsAddress) {
         RouteRow.Leg last = legs.getLast();
         legs.removeIf(leg -> leg.messages() == 0);
-        if (keepsAddress && last.messages() == 0 && last.residence() != Residence.UNKNOWN) {
+        if (keepsAddress && last.messages() == 0 && last.residence() != Residence.UNKNOWN && hasSender()) {
             legs.add(last);
         }
         if (legs.isEmpty()) {
@@ -88,6 +89,11 @@ public final class Routes {
         } else {
             tx.put(RelocationTables.ROUTES, key, new RouteRow(legs));
         }
+    }
+
+    /** The messages of a deleted queue are still delivered, and nobody would drop its row afterwards. */
+    private boolean hasSender() {
+        return tx.get(QueueTables.SETTINGS, new Keys.OfResource(key.resource())).isPresent();
     }
 
     private Optional<RouteRow.Leg> busy(int index) {
