@@ -40,12 +40,16 @@ final class ReplacementTargets {
         for (long sequence : refused) {
             // A refused message outside this batch is settled with its own batch.
             int place = (int) (sequence - batch.first());
-            if (place >= 0
-                    && place < batch.messages().size()
-                    && batch.messages().get(place) instanceof OutboxMessage.Message message) {
-                found.add(asked.computeIfAbsent(
-                                new CatalogQuery.FindReplacement(message.from(), message.toName(), message.to()), this::ask)
+            if (place < 0 || place >= batch.messages().size()) {
+                continue;
+            }
+            if (batch.messages().get(place) instanceof OutboxMessage.Message message) {
+                var query = new CatalogQuery.FindReplacement(message.from(), message.toName(), message.to());
+                found.add(asked.computeIfAbsent(query, this::ask)
                         .thenApply(reply -> replacement(sequence, message, refuser, reply)));
+            } else if (batch.messages().get(place) instanceof OutboxMessage.CopyPart offer && offer.last()) {
+                found.add(ask(new CatalogQuery.FindReplacement(offer.resource(), "", offer.resource()))
+                        .thenApply(reply -> successor(sequence, offer, reply)));
             }
         }
         return CompletableFuture.allOf(found.toArray(new CompletableFuture<?>[0]))
@@ -57,6 +61,20 @@ final class ReplacementTargets {
 
     private CompletableFuture<Reply> ask(CatalogQuery.FindReplacement query) {
         return router.query(TabletId.CATALOG, query, deadlineNanos);
+    }
+
+    /**
+     * Empty if the source may serve its queue again. But an abandoned target also refuses an offer that it had taken,
+     * and while the source was down, the queue may have relocated further or have been deleted. The catalog stands for
+     * no tablet.
+     */
+    private static Optional<Replacement> successor(long sequence, OutboxMessage.CopyPart offer, Reply reply) {
+        if (!(reply instanceof CatalogReply.Placed placed)) {
+            return Optional.of(new Replacement(sequence, offer.resource(), TabletId.CATALOG));
+        }
+        return placed.relocation() < offer.relocation()
+                ? Optional.empty()
+                : Optional.of(new Replacement(sequence, offer.resource(), placed.tablet()));
     }
 
     private static Optional<Replacement> replacement(

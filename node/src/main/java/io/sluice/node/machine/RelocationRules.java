@@ -65,12 +65,22 @@ final class RelocationRules implements OutboxRules {
         return status(context.tx(), command.number(), command.resource(), context.nowMillis());
     }
 
+    /**
+     * The catalog may end a relocation while its source is down, so that offer can still be open. Its rows are then no
+     * queue, and a later relocation has not ended here: this tablet has not noted it, and a repeat would begin it.
+     */
     static Reply status(View view, long number, ResourceId queue, long nowMillis) {
+        Optional<RelocationRow> offer = RelocationTables.last(view).filter(last -> last.stage() == Stage.OFFERED);
+        boolean present = CopiedTables.hasQueue(view, queue)
+                && offer.filter(open -> open.resource().equals(queue)).isEmpty();
+        if (offer.filter(open -> open.number() < number).isPresent()) {
+            return new TabletReply.RelocationStatus(true, present, 0, "waits for an earlier hand-over", nowMillis);
+        }
         Optional<RelocationRow> row = RelocationTables.last(view).filter(last -> last.number() == number);
         Optional<CopyRow> copy = row.flatMap(any -> view.get(RelocationTables.COPY, ONLY));
         return new TabletReply.RelocationStatus(
                 row.filter(last -> last.stage() != Stage.ENDED).isPresent(),
-                CopiedTables.hasQueue(view, queue),
+                present,
                 copy.map(progress -> progress.scan().copiedBytes()).orElse(0L),
                 copy.map(progress -> activity(view, row.orElseThrow(), progress))
                         .orElseGet(() -> row.map(RelocationRow::reason).orElse("")),
@@ -106,9 +116,13 @@ final class RelocationRules implements OutboxRules {
         return message instanceof OutboxMessage.CopyPart part && take(part, from, context);
     }
 
+    /** The offer is refused, but the queue has gone on without its source: to a tablet, or to none if it is deleted. */
     @Override
     public void redirected(OutboxMessage message, TabletCommand.Replacement replacement, ApplyContext context) {
-        // A copy is for one tablet only.
+        if (message instanceof OutboxMessage.CopyPart part) {
+            Optional<TabletId> holder = Optional.of(replacement.tablet()).filter(one -> !one.equals(TabletId.CATALOG));
+            sourceOf(part, context.tx()).ifPresent(row -> leave(row, holder, context));
+        }
     }
 
     @Override
@@ -117,12 +131,12 @@ final class RelocationRules implements OutboxRules {
             return;
         }
         Tx tx = context.tx();
-        RelocationTables.last(tx).filter(row -> row.number() == part.relocation() && row.isSource()).ifPresent(row -> {
+        sourceOf(part, tx).ifPresent(row -> {
             CopyRow copy = tx.get(RelocationTables.COPY, ONLY).orElseThrow();
             if (refused) {
                 cancel(row, copy.target() + " has refused the copy: it was abandoned, or its log time is behind", context);
             } else if (part.last()) {
-                leave(row, copy.target(), context);
+                leave(row, Optional.of(copy.target()), context);
             } else {
                 CopyRow.Backlog backlog = copy.backlog();
                 tx.put(
@@ -132,6 +146,10 @@ final class RelocationRules implements OutboxRules {
                                 backlog.waitingBytes() - part.bytes(), backlog.unscannedBytes(), context.nowMillis())));
             }
         });
+    }
+
+    private static Optional<RelocationRow> sourceOf(OutboxMessage.CopyPart part, View view) {
+        return RelocationTables.last(view).filter(row -> row.number() == part.relocation() && row.isSource());
     }
 
     private boolean take(OutboxMessage.CopyPart part, TabletId from, ApplyContext context) {
@@ -221,13 +239,13 @@ final class RelocationRules implements OutboxRules {
         kinds.forEach(kind -> kind.resume(row.resource(), context));
     }
 
-    private static void leave(RelocationRow row, TabletId target, ApplyContext context) {
+    private static void leave(RelocationRow row, Optional<TabletId> holder, ApplyContext context) {
         CopiedTables.drop(context.tx(), row.resource());
         context.tx()
                 .put(
                         RelocationTables.RESIDENCES,
                         new Keys.OfResource(row.resource()),
-                        new ResidenceRow(row.number(), Optional.of(target)));
+                        new ResidenceRow(row.number(), holder));
         endSource(row, "", context.tx());
         context.gone(row.resource());
     }
