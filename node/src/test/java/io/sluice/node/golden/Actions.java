@@ -134,6 +134,7 @@ final class Actions {
                         .or(() -> delivery.command(line))
                         .or(() -> new JournalActions(queues).command(line))
                         .or(() -> new LeaseActions(queues).command(line))
+                        .or(() -> new RelocationActions(queues).command(line))
                         .orElseGet(() -> catalog(line));
         };
     }

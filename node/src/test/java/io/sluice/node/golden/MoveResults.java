@@ -1,5 +1,6 @@
 package io.sluice.node.golden;
 
+import io.sluice.node.model.Residence;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeadLetterInfo;
@@ -68,6 +69,9 @@ final class MoveResults {
             return "a move out of %s has %s"
                     .formatted(names.apply(moving.queue()), moving.active() ? "begun" : "ended");
         }
+        if (outboxMessage instanceof OutboxMessage.OfRelocation of) {
+            return of instanceof OutboxMessage.CopyPart part ? RelocationActions.shown(part) : "discard the copy";
+        }
         OutboxMessage.Message message = (OutboxMessage.Message) outboxMessage;
         return "'%s' received %d times, from %s to %s%s"
                 .formatted(
@@ -76,6 +80,7 @@ final class MoveResults {
                         message.fromName(),
                         names.apply(message.to()),
                         (message.isDeadLetter() ? "" : " by move " + message.move())
+                                + (message.residence() == Residence.UNKNOWN ? "" : " at residence " + message.residence())
                                 + (message.picked() ? ", picked" : "")
                                 + message.snapshot()
                                         .deadLetter()

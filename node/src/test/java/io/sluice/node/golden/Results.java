@@ -169,6 +169,14 @@ final class Results {
         return "accepted" + (reply.refused().isEmpty() ? "" : ", refused " + reply.refused());
     }
 
+    public String relocationStatus(TabletReply.RelocationStatus reply) {
+        return RelocationActions.shown(reply);
+    }
+
+    public String lastRelocation(CatalogReply.LastRelocation reply) {
+        return reply.relocation().map(RelocationActions::shown).orElse("no relocation");
+    }
+
     public String moveStarted(QueueReply.MoveStarted reply) {
         return "move " + reply.number() + " started";
     }
