@@ -1,5 +1,6 @@
 package io.sluice.node.ageing;
 
+import io.sluice.node.model.Format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.command.Command;
@@ -43,6 +44,8 @@ final class AgeingTablet implements AutoCloseable {
 
     private static final long BEGIN_MILLIS = 1_700_000_000_000L;
 
+    private final StoreEngine engine;
+    private final Path directory;
     private final RocksStore store;
     private final Machine machine;
     private long index;
@@ -56,6 +59,8 @@ final class AgeingTablet implements AutoCloseable {
     }
 
     AgeingTablet(StoreEngine engine, Path directory, Machine machine) {
+        this.engine = engine;
+        this.directory = directory;
         store = RocksStore.open(engine, directory, Machines.TABLES);
         this.machine = machine;
         Machine.Applied applied = store.read(view -> {
@@ -64,6 +69,15 @@ final class AgeingTablet implements AutoCloseable {
         });
         index = applied.index();
         nowMillis = Math.max(BEGIN_MILLIS, applied.millis());
+    }
+
+    /** Another tablet, with the same rows whenever it is opened again. */
+    AgeingTablet neighbour() {
+        return new AgeingTablet(engine, Path.of(directory + "'s neighbour"), Format.NEWEST);
+    }
+
+    void countEntriesOf(AgeingTablet other) {
+        largestEntry = larger(largestEntry, other.largestEntry);
     }
 
     RocksStore store() {

@@ -69,9 +69,10 @@ final class AgeingTest {
                     TableId.ENCRYPTION_KEYS,
                     TableId.ORIGIN,
                     TableId.RESTORE_PAUSE,
-                    TableId.COUNTED_RESOURCES),
+                    TableId.COUNTED_RESOURCES,
+ TableId.RELOCATION, TableId.TABLET_RELOCATION, TableId.RELOCATION_COPY),
             "a row for each node or tablet",
-            List.of(TableId.NODES, TableId.TABLETS, TableId.OUTBOX_LANES, TableId.INBOX),
+            List.of(TableId.NODES, TableId.TABLETS, TableId.OUTBOX_LANES, TableId.INBOX, TableId.HAND_OVERS),
             "a constant in Limits, for each cluster, account, stream or subscription",
             List.of(
                     TableId.ACCESS_KEYS,

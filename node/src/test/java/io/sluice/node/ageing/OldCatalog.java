@@ -1,5 +1,8 @@
 package io.sluice.node.ageing;
 
+import io.sluice.node.command.Command;
+import java.util.function.ObjIntConsumer;
+import io.sluice.node.command.QueueCommand;
 import static io.sluice.node.ageing.OldState.inBatches;
 import static io.sluice.node.ageing.OldState.map;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,18 +66,8 @@ final class OldCatalog {
 
     static List<OldState> all() {
         return List.of(
-                new OldState(
-                        "kept replies",
-                        OldCatalog::fillReplies,
-                        List.of(new Event(
-                                "two weeks pass",
-                                tablet -> {
-                                    tablet.pass(AgeingTablet.TWO_WEEKS);
-                                    tablet.apply(new TabletCommand.NoOp());
-                                },
-                                TableId.REPLIES,
-                                TableId.EXECUTED_REQUESTS)),
-                        List.of()),
+                replies("kept replies", OldCatalog::fillReplies),
+                replies("replies that came with a queue", OldCatalog::inheritReplies),
                 new OldState(
                         "resources and deleted names",
                         OldCatalog::fillResources,
@@ -122,6 +115,19 @@ final class OldCatalog {
                                 new ItemQuery.Scan(ITEMS, Item.NONE, List.of(), 0, 1, Integer.MAX_VALUE))));
     }
 
+    private static OldState replies(String name, ObjIntConsumer<AgeingTablet> fill) {
+        Event twoWeeks = new Event(
+                "two weeks pass",
+                tablet -> {
+                    tablet.pass(AgeingTablet.TWO_WEEKS);
+                    tablet.apply(new TabletCommand.NoOp());
+                },
+                TableId.REPLIES,
+                TableId.EXECUTED_REQUESTS,
+                TableId.INHERITED_REQUESTS);
+        return new OldState(name, fill, List.of(twoWeeks, OldQueues.RELOCATION), List.of());
+    }
+
     private static OldState accounts() {
         return new OldState(
                 "accounts",
@@ -134,9 +140,18 @@ final class OldCatalog {
 
     /** The second half of the calls pushes the replies of the first half out of the window, one by one. */
     private static void fillReplies(AgeingTablet tablet, int size) {
+        OldQueues.create(tablet, OldQueues.QUEUE);
+        Command command = new QueueCommand.Untag(OldQueues.QUEUE, List.of());
         for (int call = 0; call < 2 * size; call++) {
             tablet.pass(Duration.ofMillis(call == size ? Limits.REPLY_KEPT_MILLIS - size + 2 : 1));
-            tablet.applyItems(List.of(new Entry.Item(new RequestId(1, call + 1L), new TabletCommand.NoOp())));
+            tablet.applyItems(List.of(new Entry.Item(new RequestId(1, call + 1L), command)));
+        }
+    }
+
+    private static void inheritReplies(AgeingTablet tablet, int size) {
+        try (AgeingTablet source = tablet.neighbour()) {
+            fillReplies(source, 2 * size); // so that the smaller state fills a part
+            new Relocator(source, tablet, OldQueues.QUEUE, 1).run();
         }
     }
 

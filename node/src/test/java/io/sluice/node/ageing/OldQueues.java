@@ -1,5 +1,6 @@
 package io.sluice.node.ageing;
 
+import java.util.stream.LongStream;
 import static io.sluice.node.ageing.OldState.inBatches;
 import static io.sluice.node.ageing.OldState.map;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,6 +58,8 @@ final class OldQueues {
             new TabletQuery.Sizes(SizePosition.FIRST, Optional.empty()),
             new TabletQuery.Outbox(AgeingTablet.ELSEWHERE, Limits.OUTBOX_BATCH_MAX, Limits.OUTBOX_BATCH_BYTES_MAX));
 
+    static final Event RELOCATION = new Event("a relocation", tablet -> Relocator.relocateAway(tablet, QUEUE));
+
     private static final List<Event> EVENTS = List.of(
             new Event(
                     "two weeks pass, and callers come first",
@@ -81,6 +84,7 @@ final class OldQueues {
                 tablet.apply(new QueueCommand.StartMove(QUEUE, Optional.of(to), 0, Optional.empty(), Optional.empty()));
                 tablet.pass(SECOND);
             }),
+            RELOCATION,
             Event.of("a purge", new QueueCommand.Purge(QUEUE, false), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES),
             Event.of("a deletion", new TabletCommand.DropResource(QUEUE), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES));
 
@@ -170,6 +174,11 @@ final class OldQueues {
                         "many queues",
                         OldQueues::fillManyQueues,
                         List.of(Event.twoWeeks(TableId.SCHEDULES, TableId.QUEUE_RUNNING_MOVES)),
+                        QUERIES),
+                new OldState(
+                        "queues that have left, and routes of dead letters",
+                        OldQueues::fillRoutes,
+                        List.of(RELOCATION),
                         QUERIES));
     }
 
@@ -234,6 +243,23 @@ final class OldQueues {
                     new QueueCommand.Send(queue, List.of(message(0, "g"))),
                     schedule(tablet, queue, 1, BODY),
                     new QueueCommand.StartMove(queue, Optional.empty(), 0, Optional.empty(), Optional.empty())));
+        }
+    }
+
+    private static void fillRoutes(AgeingTablet tablet, int size) {
+        List<ResourceId> queues = LongStream.range(100, 100 + size / 10).mapToObj(ResourceId::new).toList();
+        create(tablet, QUEUE);
+        try (AgeingTablet target = tablet.neighbour()) {
+            for (ResourceId queue : queues.subList(0, queues.size() / 2)) {
+                create(tablet, queue);
+                new Relocator(tablet, target, queue, queue.value()).finish();
+            }
+        }
+        for (ResourceId queue : queues.subList(queues.size() / 2, queues.size())) {
+            createWithDeadLetters(tablet, queue, REMOTE);
+            send(tablet, queue, 1, number -> message(number, ""));
+            receiveAll(tablet, queue, 1, 0);
+            receiveAll(tablet, queue, 1, 0);
         }
     }
 
