@@ -1,5 +1,6 @@
 package io.sluice.node.leader;
 
+import java.util.stream.Stream;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
@@ -172,6 +173,13 @@ public final class OneTablet implements Tablets {
     /** Creates the duties of one kind, as a new leader does. */
     public static List<Duty> duties(KindDuties kind, LeaderContext context) {
         return kind.create(context, new OutboxDispatcher(context));
+    }
+
+    /** The same, followed by those that every tablet has. */
+    public static List<Duty> allDuties(KindDuties kind, LeaderContext context) {
+        OutboxDispatcher outbox = new OutboxDispatcher(context);
+        return Stream.concat(kind.create(context, outbox).stream(), Stream.of(outbox, Sweeps.duty(context)))
+                .toList();
     }
 
     /** For duties that use neither the router nor the timer. */

@@ -28,6 +28,7 @@ final class Mistakes {
         return Stream.of(
                         ofQueues().stream(),
                         Stream.of(MoveMutation.values()),
+                        Stream.of(RelocationMutation.values()),
                         Stream.of(ScheduleMutation.values()),
                         Stream.of(JournalMutation.values()))
                 .<Mistake>flatMap(some -> some)

@@ -108,6 +108,8 @@ enum Rule {
     LEASES,
     /** A retry gets the first answer. */
     REPLAY,
+    /** One tablet serves a queue, with all its rows, and is found. A relocation ends, and leaves no rows behind. */
+    RELOCATION,
     /** The answer is not the one that the contract has. */
     CONTRACT,
     /** C2: replicas are equal. */

@@ -1,5 +1,7 @@
 package io.sluice.node.sim;
 
+import com.google.common.reflect.Reflection;
+import io.sluice.node.cluster.routing.Router;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -58,6 +60,18 @@ final class SimulatedEndpoints implements Providers {
     }
 
     Fanout.Factory fanouts(Optional<WorkPermissions> subscriptions) {
+        return fanouts(router, router.tasks, subscriptions, this);
+    }
+
+    /** For topics whose subscribers are all in the cluster. */
+    static Fanout.Factory fanoutsOfQueues(Router router, DeterministicTasks tasks) {
+        return fanouts(router, tasks, Optional.empty(), Reflection.newProxy(Providers.class, (proxy, method, arguments) -> {
+            throw new UnsupportedOperationException(method.getName());
+        }));
+    }
+
+    private static Fanout.Factory fanouts(
+            Router router, DeterministicTasks tasks, Optional<WorkPermissions> subscriptions, Providers providers) {
         return new TopicFanouts(new DeliveryParts(
                 router,
                 "us-east-1",
@@ -66,9 +80,9 @@ final class SimulatedEndpoints implements Providers {
                 SIGNER,
                 subscriptions.map(any -> new PolicyCache(router, PolicyCache.QUEUES)),
                 subscriptions,
-                this,
+                providers,
                 SecretSeal.none(),
-                router.tasks::nowMillis,
+                tasks::nowMillis,
                 new PayloadCipher()));
     }
 

@@ -1,0 +1,63 @@
+package io.sluice.node.sim;
+
+import org.junit.jupiter.params.provider.EnumSource;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.assembly.Machines;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.sluice.node.sim.RelocationSimulation.Disaster;
+import io.sluice.node.sim.RelocationSimulation.Result;
+import io.sluice.node.sim.RelocationSimulation.Step;
+import org.junit.jupiter.api.Tag;
+
+/** Queues that change tablets (ADR 0041); {@code -Dsim.relocations=N} runs so many seeds. */
+@Tag("seeded")
+final class RelocationSimulationTest {
+    private static final int SEEDS = 40;
+    private static final int SEEDS_MAX = 60;
+
+    @Test
+    void everySeedKeepsOneQueueWithAllItsMessages() {
+        Multiset<Step> steps = EnumMultiset.create(Step.class);
+        Multiset<Step> crashes = EnumMultiset.create(Step.class);
+        Multiset<Disaster> disasters = EnumMultiset.create(Disaster.class);
+        for (long seed : Seeds.first("sim.relocations", SEEDS)) {
+            Result result = run(seed, Machines::create);
+            steps.addAll(result.steps());
+            crashes.addAll(result.crashes());
+            result.struck().ifPresent(disasters::add);
+        }
+
+        System.out.printf("simulated %s, crashes after %s, and %s%n", steps, crashes, disasters);
+        assertThat(crashes).contains(Step.RECORD, Step.COPY, Step.CLOSE, Step.OFFER, Step.OPEN, Step.LEAVE, Step.END);
+        if (Seeds.areAll()) {
+            assertThat(crashes).contains(Step.values());
+            assertThat(disasters).contains(Disaster.values());
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void theSameSeedHasTheSameEnd() {
+        assertThat(run(7, Machines::create)).isEqualTo(run(7, Machines::create));
+    }
+
+    @ParameterizedTest
+    @EnumSource(RelocationMutation.class)
+    void aMistakeIsCaught(RelocationMutation mutation) {
+        Mistakes.caught(mutation, SEEDS_MAX, seed -> run(seed, mutation::machine));
+    }
+
+    private static Result run(long seed, Supplier<Machine> machines) {
+        try {
+            return new RelocationSimulation(seed, machines).run();
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError("seed " + seed + ": " + e, e);
+        }
+    }
+}
