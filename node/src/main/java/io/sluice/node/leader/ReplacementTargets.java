@@ -1,7 +1,5 @@
 package io.sluice.node.leader;
 
-import io.sluice.node.raft.api.ProposeFailure;
-import io.sluice.node.model.Residence;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -9,7 +7,9 @@ import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand.Replacement;
 import io.sluice.node.command.TabletReply;
+import io.sluice.node.model.Residence;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,31 +1,32 @@
 package io.sluice.node.machine;
 
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.part.ReplyWindow;
 import io.sluice.node.machine.relocation.ChangeRecorder;
 import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.state.tablet.CopyRow;
 import io.sluice.node.machine.relocation.CopyScan;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Invariant;
-import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Optional;
-import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.state.tablet.RelocationRow;
-import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.command.Reply;
-import io.sluice.node.machine.part.ReplyWindow;
-import io.sluice.node.state.tablet.ResidenceRow;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.RowChange;
-import io.sluice.node.state.TableId;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TabletReply;
-import io.sluice.node.state.tablet.TabletTables;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.tablet.CopyRow;
+import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationRow.Stage;
+import io.sluice.node.state.tablet.RelocationTables;
+import io.sluice.node.state.tablet.ResidenceRow;
+import io.sluice.node.state.tablet.TabletTables;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * What the source and the target of a relocation do (ADR 0041).
  *
@@ -49,7 +50,8 @@ final class RelocationRules implements OutboxRules {
 
     Reply begin(TabletCommand.Relocate command, ApplyContext context) {
         Tx tx = context.tx();
-        if (supersedes(command.number(), command.resource(), context) && CopiedTables.hasQueue(tx, command.resource())) {
+        if (supersedes(command.number(), command.resource(), context)
+                && CopiedTables.hasQueue(tx, command.resource())) {
             RelocationTables.putLast(
                     tx, new RelocationRow(command.number(), command.resource(), Stage.COPYING, 0, 0, ""));
             tx.put(
@@ -134,7 +136,10 @@ final class RelocationRules implements OutboxRules {
         sourceOf(part, tx).ifPresent(row -> {
             CopyRow copy = tx.get(RelocationTables.COPY, ONLY).orElseThrow();
             if (refused) {
-                cancel(row, copy.target() + " has refused the copy: it was abandoned, or its log time is behind", context);
+                cancel(
+                        row,
+                        copy.target() + " has refused the copy: it was abandoned, or its log time is behind",
+                        context);
             } else if (part.last()) {
                 leave(row, Optional.of(copy.target()), context);
             } else {
@@ -168,7 +173,10 @@ final class RelocationRules implements OutboxRules {
                     RelocationTables.RESIDENCES,
                     new Keys.OfResource(part.resource()),
                     new ResidenceRow(part.relocation(), Optional.empty()));
-            tx.put(RelocationTables.HAND_OVERS, new Keys.OfNumber(from.value()), part.sent().index());
+            tx.put(
+                    RelocationTables.HAND_OVERS,
+                    new Keys.OfNumber(from.value()),
+                    part.sent().index());
             kinds.forEach(kind -> kind.resume(part.resource(), context));
         } else {
             RelocationTables.putLast(tx, receiving(part, part.number() + 1));
@@ -191,7 +199,9 @@ final class RelocationRules implements OutboxRules {
         if (change.table() == TableId.REPLIES.number()) {
             TabletTables.REPLIES.rows().decode(change.value().array()).replies().forEach(window::inherit);
         } else if (change.table() == TableId.INHERITED_REQUESTS.number()) {
-            window.inherit(tx, TabletTables.INHERITED_REQUESTS.rows().decode(change.value().array()));
+            window.inherit(
+                    tx,
+                    TabletTables.INHERITED_REQUESTS.rows().decode(change.value().array()));
         } else {
             CopiedTables.apply(tx, change);
         }
@@ -203,7 +213,8 @@ final class RelocationRules implements OutboxRules {
      */
     private boolean supersedes(long number, ResourceId queue, ApplyContext context) {
         Optional<RelocationRow> last = RelocationTables.last(context.tx());
-        if (last.filter(row -> row.number() >= number || row.stage() == Stage.OFFERED).isPresent()) {
+        if (last.filter(row -> row.number() >= number || row.stage() == Stage.OFFERED)
+                .isPresent()) {
             return false;
         }
         last.ifPresent(row -> end(row, context));
@@ -233,7 +244,8 @@ final class RelocationRules implements OutboxRules {
     }
 
     private void cancel(RelocationRow row, String reason, ApplyContext context) {
-        TabletId target = context.tx().get(RelocationTables.COPY, ONLY).orElseThrow().target();
+        TabletId target =
+                context.tx().get(RelocationTables.COPY, ONLY).orElseThrow().target();
         context.send(target, new OutboxMessage.DiscardCopy(row.number(), row.resource()));
         endSource(row, reason, context.tx());
         kinds.forEach(kind -> kind.resume(row.resource(), context));

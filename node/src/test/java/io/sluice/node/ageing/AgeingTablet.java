@@ -1,6 +1,5 @@
 package io.sluice.node.ageing;
 
-import io.sluice.node.model.Format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.command.Command;
@@ -19,6 +18,7 @@ import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.work.CountingTx;
 import io.sluice.node.machine.work.Work;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.TableId;

@@ -1,33 +1,34 @@
 package io.sluice.node.ageing;
 
-import org.junit.jupiter.api.AfterEach;
-import io.sluice.node.model.Bytes;
-import java.util.Collections;
+import static io.sluice.node.ageing.OldQueues.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
 import io.sluice.node.command.Command;
-import java.time.Duration;
 import io.sluice.node.command.Entry;
-import io.sluice.node.model.Format;
-import java.util.stream.IntStream;
-import io.sluice.node.model.Limits;
-import java.util.List;
-import java.util.OptionalLong;
-import io.sluice.node.machine.part.Outbox;
-import io.sluice.node.model.queue.Outgoing;
-import java.nio.file.Path;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.model.RequestId;
-import io.sluice.node.storage.rocks.StoreConfig;
-import io.sluice.node.storage.StoreEngine;
-import io.sluice.node.state.TableId;
 import io.sluice.node.command.TabletCommand;
-import org.junit.jupiter.api.io.TempDir;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.state.TableId;
+import io.sluice.node.storage.StoreEngine;
+import io.sluice.node.storage.rocks.StoreConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import com.google.common.collect.Lists;
-import static io.sluice.node.ageing.OldQueues.QUEUE;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The largest things in a relocation. {@link Relocator} fails if a batch fits no command, or an entry no limit. */
 final class CopyLimitsTest {

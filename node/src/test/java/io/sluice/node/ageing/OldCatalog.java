@@ -1,8 +1,5 @@
 package io.sluice.node.ageing;
 
-import io.sluice.node.command.Command;
-import java.util.function.ObjIntConsumer;
-import io.sluice.node.command.QueueCommand;
 import static io.sluice.node.ageing.OldState.inBatches;
 import static io.sluice.node.ageing.OldState.map;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,12 +8,14 @@ import io.sluice.node.ageing.OldState.Event;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.ItemQuery;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
@@ -51,6 +50,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 
 /** What piles up in the catalog, in item tables, and in any tablet that answers calls. */
 final class OldCatalog {

@@ -1,6 +1,5 @@
 package io.sluice.node.ageing;
 
-import java.util.stream.LongStream;
 import static io.sluice.node.ageing.OldState.inBatches;
 import static io.sluice.node.ageing.OldState.map;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** What piles up in queues. */
@@ -247,7 +247,8 @@ final class OldQueues {
     }
 
     private static void fillRoutes(AgeingTablet tablet, int size) {
-        List<ResourceId> queues = LongStream.range(100, 100 + size / 10).mapToObj(ResourceId::new).toList();
+        List<ResourceId> queues =
+                LongStream.range(100, 100 + size / 10).mapToObj(ResourceId::new).toList();
         create(tablet, QUEUE);
         try (AgeingTablet target = tablet.neighbour()) {
             for (ResourceId queue : queues.subList(0, queues.size() / 2)) {

@@ -1,24 +1,24 @@
 package io.sluice.node.ageing;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import io.sluice.node.machine.relocation.CopiedTables;
-import java.time.Duration;
-import io.sluice.node.command.codec.EntryCodec;
-import io.sluice.node.model.Limits;
-import java.util.List;
-import java.util.Objects;
-import io.sluice.node.machine.part.Outbox;
-import io.sluice.node.model.RequestId;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TabletQuery;
-import io.sluice.node.command.TabletReply;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.state.AllRows;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
 /** Carries a relocation between two tablets, as the source's outbox would. Other tablets accept everything. */
 record Relocator(AgeingTablet source, AgeingTablet target, ResourceId queue, long number) {
@@ -64,7 +64,8 @@ record Relocator(AgeingTablet source, AgeingTablet target, ResourceId queue, lon
             target.pass(Duration.ofMillis(source.nowMillis() - target.nowMillis()));
             assertThat(target.apply(accept)).isEqualTo(new TabletReply.Accepted(List.of()));
         }
-        source.apply(new TabletCommand.Settle(to, batch.first(), batch.messages().size(), List.of()));
+        source.apply(
+                new TabletCommand.Settle(to, batch.first(), batch.messages().size(), List.of()));
     }
 
     /** A checksum for each row of the queue. */

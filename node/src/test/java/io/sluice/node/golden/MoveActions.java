@@ -105,7 +105,8 @@ final class MoveActions {
     /** The one who takes what was refused first, written as a destination. */
     private TabletCommand.Replacement replacement(ScriptLine line, String text) {
         Destination to = destination(text);
-        return new TabletCommand.Replacement(Long.parseLong(line.list("refused").get(0)), to.queue(), to.tablet(), line.number("residence", 0));
+        return new TabletCommand.Replacement(
+                Long.parseLong(line.list("refused").get(0)), to.queue(), to.tablet(), line.number("residence", 0));
     }
 
     private static BrowseCursor cursor(ScriptLine line, String name) {

@@ -1,7 +1,7 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.model.Residence;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.MessageOrigin;
@@ -80,7 +80,9 @@ final class MoveResults {
                         message.fromName(),
                         names.apply(message.to()),
                         (message.isDeadLetter() ? "" : " by move " + message.move())
-                                + (message.residence() == Residence.UNKNOWN ? "" : " at residence " + message.residence())
+                                + (message.residence() == Residence.UNKNOWN
+                                        ? ""
+                                        : " at residence " + message.residence())
                                 + (message.picked() ? ", picked" : "")
                                 + message.snapshot()
                                         .deadLetter()

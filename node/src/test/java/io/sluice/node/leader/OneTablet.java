@@ -1,6 +1,5 @@
 package io.sluice.node.leader;
 
-import java.util.stream.Stream;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One tablet that this node leads, with the real rules upon rows in memory: what is proposed is applied at once. */
 public final class OneTablet implements Tablets {

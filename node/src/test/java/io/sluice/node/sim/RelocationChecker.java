@@ -1,42 +1,41 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.model.Bytes;
-import io.sluice.node.command.TabletReply;
-import java.util.ArrayList;
-import io.sluice.node.state.catalog.CatalogTables;
+import com.google.common.collect.Sets;
 import io.sluice.node.command.Command;
-import io.sluice.node.machine.relocation.CopiedTables;
 import io.sluice.node.command.Entry;
-import java.util.HashMap;
-import java.util.HashSet;
-import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.sluice.node.model.queue.Outgoing;
-import java.util.function.Predicate;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.command.RejectionCode;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.state.catalog.ResourceRow;
-import io.sluice.node.command.ScheduleCommand;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.sluice.node.state.Table;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.sim.RelocationRows.Place;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.catalog.ResourceRow;
+import io.sluice.node.state.tablet.RelocationTables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import com.google.common.collect.Sets;
-import io.sluice.node.sim.RelocationRows.Place;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Follows each message through all tablets of a {@link RelocationSimulation}, entry by entry. */
 final class RelocationChecker {
@@ -96,17 +95,21 @@ final class RelocationChecker {
             checkRetry(entry.items().get(i).requestId(), reply);
             switch (reply instanceof Reply.Rejected ? new TabletCommand.NoOp() : command) {
                 case QueueCommand.Send send -> send.messages().forEach(one -> added.add(one.payload()));
-                case ScheduleCommand.Schedule schedule -> added.add(schedule.message().payload());
-                case TabletCommand.Deliver deliver when reply.equals(ALL_TAKEN) ->
-                    deliver.batch().items().forEach(item -> added.add(item.payload()));
+                case ScheduleCommand.Schedule schedule ->
+                    added.add(schedule.message().payload());
+                case TabletCommand.Deliver deliver
+                when reply.equals(ALL_TAKEN) -> deliver.batch().items().forEach(item -> added.add(item.payload()));
                 case QueueCommand.Delete delete ->
                     delete.receipts().forEach(one -> deletes.add(new Keys.InResource(delete.queue(), one.sequence())));
-                case QueueCommand.Purge _, TabletCommand.DropResource _ -> cleared.add(command.addressee().orElseThrow());
+                case QueueCommand.Purge _, TabletCommand.DropResource _ ->
+                    cleared.add(command.addressee().orElseThrow());
                 default -> {}
             }
         }
         // A message may enter a queue in the very entry that clears it.
-        follow(tablet, place -> !cleared.isEmpty() || deletes.contains(new Keys.InResource(place.to(), place.sequence())));
+        follow(
+                tablet,
+                place -> !cleared.isEmpty() || deletes.contains(new Keys.InResource(place.to(), place.sequence())));
         for (Bytes payload : added) {
             int number = RelocationRows.number(payload);
             boolean stored = places.containsKey(number) || !gone.add(number);
@@ -135,7 +138,8 @@ final class RelocationChecker {
             Set<Long> returned = new HashSet<>(settle.refused());
             settle.replacements().forEach(one -> returned.remove(one.sequence()));
             rows(tablet).sent().stream()
-                    .filter(sent -> sent.channel().equals(settle.to()) && returned.contains(sent.place().sequence()))
+                    .filter(sent -> sent.channel().equals(settle.to())
+                            && returned.contains(sent.place().sequence()))
                     .forEach(sent -> Rule.RELOCATION.holds(!isAlive(sent.place().to()), "returns: ", sent));
         }
     }
@@ -148,7 +152,9 @@ final class RelocationChecker {
         Reply first = firstReplies.putIfAbsent(id, reply);
         if (first != null && id.generated()) {
             boolean undone = first.isUndoable()
-                    && !firstReplies.computeIfAbsent(id.undo(), any -> Reply.Done.DONE).equals(Reply.Done.DONE);
+                    && !firstReplies
+                            .computeIfAbsent(id.undo(), any -> Reply.Done.DONE)
+                            .equals(Reply.Done.DONE);
             Rule.REPLAY.holds(first.equals(reply) != undone, id, " is answered ", first, " and then ", reply);
         }
     }
@@ -176,7 +182,8 @@ final class RelocationChecker {
                     .filter(place -> tablet.equals(holders.get(place.to())))
                     .forEach(place -> found(place, before.get(place.message())));
             rows.sent().stream()
-                    .filter(sent -> !rows(sent.channel()).took(tablet, sent.place().sequence()))
+                    .filter(sent ->
+                            !rows(sent.channel()).took(tablet, sent.place().sequence()))
                     .forEach(sent -> found(sent.place(), before.get(sent.place().message())));
         });
         before.forEach((message, place) -> {
@@ -214,7 +221,8 @@ final class RelocationChecker {
             if (!before.from().equals(place.from()) || !before.to().equals(place.to())) {
                 departures.put(message, entries);
             }
-        } else if (!before.from().equals(place.to()) && (!before.isOnItsWay() || before.to().equals(place.to()))) {
+        } else if (!before.from().equals(place.to())
+                && (!before.isOnItsWay() || before.to().equals(place.to()))) {
             long left = before.isOnItsWay() ? departures.getOrDefault(message, entries) : entries;
             Long last = lastDepartures.put(List.of(before.from(), place.to()), left);
             Rule.F2_FIRST_IN_ORDER.holds(
@@ -234,13 +242,17 @@ final class RelocationChecker {
     void checkEnd(List<ResourceId> queues) {
         published.values().removeIf(queue -> !isAlive(queue));
         Rule.T1_COMPLETENESS.holds(published.isEmpty(), "the topic has dropped ", published);
-        List<Table<?, ?>> tables = Stream.concat(CopiedTables.ALL.stream(), Stream.of(RelocationTables.ROUTES)).toList();
+        List<Table<?, ?>> tables = Stream.concat(CopiedTables.ALL.stream(), Stream.of(RelocationTables.ROUTES))
+                .toList();
         for (ResourceId queue : queues) {
             Optional<TabletId> recorded = recorded(queue);
             Rule.RELOCATION.holds(
                     recorded.equals(Optional.ofNullable(holders.get(queue))), queue, " is not on ", recorded);
             Rule.RELOCATION.holds(
-                    cluster.placement().ownedBy(queue).equals(recorded.filter(one -> !cluster.placement().isShared(one)).stream().toList()),
+                    cluster.placement()
+                            .ownedBy(queue)
+                            .equals(recorded.filter(one -> !cluster.placement().isShared(one)).stream()
+                                    .toList()),
                     queue,
                     " owns another tablet than it has");
             for (RelocationTablet tablet : cluster.tablets) {

@@ -1,41 +1,41 @@
 package io.sluice.node.sim;
 
-import java.util.ArrayList;
-import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
+import com.google.common.base.Throwables;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import java.util.concurrent.CompletableFuture;
-import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.command.Entry;
-import io.sluice.node.model.Format;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import io.sluice.node.model.Invariant;
-import java.util.List;
-import io.sluice.node.machine.Machine;
-import io.sluice.node.model.NodeId;
-import java.util.Optional;
-import java.util.OptionalLong;
-import io.sluice.node.model.PeerId;
-import io.sluice.node.model.catalog.Placement;
-import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.machine.catalog.Relocations;
-import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.command.Reply;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.catalog.Relocations;
+import io.sluice.node.machine.part.StoredPlacement;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.Invariant;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.cluster.routing.Router;
-import io.sluice.node.machine.part.StoredPlacement;
-import java.util.function.Supplier;
 import io.sluice.node.model.TabletId;
-import com.google.common.base.Throwables;
+import io.sluice.node.model.catalog.DedicatedTablet;
+import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.model.catalog.ReplicaSet;
+import io.sluice.node.raft.api.ProposeFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * A catalog, three shared tablets and a spare one, behind a router that follows queues as {@code TabletRouter} does.
@@ -72,13 +72,15 @@ final class RelocationCluster implements Router {
         this.random = new SeededRandom(seed);
         this.machines = machines;
         this.observer = observer;
-        IntStream.rangeClosed(0, SPARE.value()).forEach(id -> tablets.add(new RelocationTablet(new TabletId(id), this)));
+        IntStream.rangeClosed(0, SPARE.value())
+                .forEach(id -> tablets.add(new RelocationTablet(new TabletId(id), this)));
     }
 
     void form() {
         tablets.forEach(RelocationTablet::start);
         await(send(
-                TabletId.CATALOG, new CatalogCommand.Form("c", "00", List.of(VOTERS.getFirst().node()), SPARE.value())));
+                TabletId.CATALOG,
+                new CatalogCommand.Form("c", "00", List.of(VOTERS.getFirst().node()), SPARE.value())));
         Placement placement = placement().with(DedicatedTablet.spare(SPARE));
         for (int id = 1; id <= SPARE.value(); id++) {
             placement = placement.with(new ReplicaSet(new TabletId(id), 0, VOTERS, VOTERS, VOTERS));
@@ -166,9 +168,11 @@ final class RelocationCluster implements Router {
                 .thenCompose(sent -> attempt.apply(tablet(tablet)))
                 .exceptionally(thrown -> new Reply.Rejected(RejectionCode.RELOCATING)) // both are retried
                 .thenCompose(reply -> switch (reply) {
-                    case Reply.Rejected(var code, var _) when code == RejectionCode.RELOCATING ->
+                    case Reply.Rejected(var code, var _)
+                    when code == RejectionCode.RELOCATING ->
                         pause(1 + random.below(80)).thenCompose(over -> route(tablet, addressee, endMillis, attempt));
-                    case Reply.Rejected(var code, var to) when code == RejectionCode.RELOCATED ->
+                    case Reply.Rejected(var code, var to)
+                    when code == RejectionCode.RELOCATED ->
                         addressee.isPresent()
                                 ? route(new TabletId(Integer.parseInt(to)), addressee, endMillis, attempt)
                                 : CompletableFuture.failedFuture(ProposeFailure.unknown("a queue has left"));
@@ -186,12 +190,13 @@ final class RelocationCluster implements Router {
     void repeat(int pauseMillisMax, BooleanSupplier wanted, Supplier<CompletableFuture<?>> step) {
         tasks.after(1 + random.below(pauseMillisMax), () -> {
             if (wanted.getAsBoolean()) {
-                var unused = step.get().whenComplete((done, thrown) -> tasks.after(0, () -> {
-                    if (thrown != null && !(Throwables.getRootCause(thrown) instanceof ProposeFailure)) {
-                        throw new AssertionError("a step has failed", thrown);
-                    }
-                    repeat(pauseMillisMax, wanted, step);
-                }));
+                var unused = step.get()
+                        .whenComplete((done, thrown) -> tasks.after(0, () -> {
+                            if (thrown != null && !(Throwables.getRootCause(thrown) instanceof ProposeFailure)) {
+                                throw new AssertionError("a step has failed", thrown);
+                            }
+                            repeat(pauseMillisMax, wanted, step);
+                        }));
             }
         });
     }
@@ -210,7 +215,10 @@ final class RelocationCluster implements Router {
 
     @Override
     public List<TabletId> unavailable() {
-        return tablets.stream().filter(tablet -> !tablet.isUp()).map(tablet -> tablet.id).toList();
+        return tablets.stream()
+                .filter(tablet -> !tablet.isUp())
+                .map(tablet -> tablet.id)
+                .toList();
     }
 
     @Override

@@ -1,25 +1,25 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.state.tablet.CopyRow;
 import io.sluice.node.command.Entry;
-import io.sluice.node.state.Keys;
-import java.util.List;
 import io.sluice.node.command.OutboxMessage;
-import java.util.function.Predicate;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
-import io.sluice.node.state.tablet.RelocationRow;
-import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.command.Reply;
-import io.sluice.node.machine.part.ReplyWindow;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.RowChange;
-import io.sluice.node.state.TableId;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.part.ReplyWindow;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.RowChange;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
+import io.sluice.node.state.tablet.CopyRow;
+import io.sluice.node.state.tablet.RelocationRow;
+import io.sluice.node.state.tablet.RelocationTables;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Deliberate mistakes of relocation: the traps of its design. */
@@ -42,12 +42,18 @@ enum RelocationMutation implements Mistake {
         @Override
         public void after(Tx tx) {
             tx.get(RelocationTables.COPY, new Keys.Only()).ifPresent(copy -> {
-                UnaryOperator<List<CopyRow.Mark>> ofTarget = marks ->
-                        marks.stream().filter(mark -> mark.to().equals(copy.target())).toList();
+                UnaryOperator<List<CopyRow.Mark>> ofTarget = marks -> marks.stream()
+                        .filter(mark -> mark.to().equals(copy.target()))
+                        .toList();
                 tx.put(
                         RelocationTables.COPY,
                         new Keys.Only(),
-                        new CopyRow(copy.target(), copy.scan(), copy.backlog(), ofTarget.apply(copy.sent()), ofTarget.apply(copy.awaited())));
+                        new CopyRow(
+                                copy.target(),
+                                copy.scan(),
+                                copy.backlog(),
+                                ofTarget.apply(copy.sent()),
+                                ofTarget.apply(copy.awaited())));
             });
         }
     },
@@ -60,7 +66,13 @@ enum RelocationMutation implements Mistake {
                     && RelocationTables.last(tx).isEmpty()) {
                 RelocationTables.putLast(
                         tx,
-                        new RelocationRow(part.relocation(), part.resource(), RelocationRow.Stage.RECEIVING, part.number(), 0, ""));
+                        new RelocationRow(
+                                part.relocation(),
+                                part.resource(),
+                                RelocationRow.Stage.RECEIVING,
+                                part.number(),
+                                0,
+                                ""));
             }
             return command;
         }
@@ -70,12 +82,14 @@ enum RelocationMutation implements Mistake {
         @Override
         public Entry entry(Entry entry, Tx tx) {
             Entry.Item item = entry.items().getFirst();
-            if (entry.items().size() == 1 && item.command() instanceof QueueCommand.Receive receive
+            if (entry.items().size() == 1
+                    && item.command() instanceof QueueCommand.Receive receive
                     && !CopiedTables.hasQueue(tx, receive.queue())) {
                 ReplyWindow window = new ReplyWindow();
                 window.open(tx);
                 window.find(tx, item.requestId())
-                        .ifPresent(kept -> tx.delete(RelocationTables.RESIDENCES, new Keys.OfResource(receive.queue())));
+                        .ifPresent(
+                                kept -> tx.delete(RelocationTables.RESIDENCES, new Keys.OfResource(receive.queue())));
             }
             return entry;
         }
@@ -84,8 +98,10 @@ enum RelocationMutation implements Mistake {
     LOSES_A_CHANGE(Rule.RELOCATION, Rule.Q2_NO_INVENTION) {
         @Override
         public Command command(Command command, Tx tx) {
-            return without(command, change -> change.kind() == RowChange.Kind.DELETE
-                    && change.table() == TableId.QUEUE_MESSAGES.number());
+            return without(
+                    command,
+                    change -> change.kind() == RowChange.Kind.DELETE
+                            && change.table() == TableId.QUEUE_MESSAGES.number());
         }
     },
     FORGETS_REPLIES(Rule.REPLAY, Rule.Q2_NO_INVENTION) {
@@ -127,16 +143,21 @@ enum RelocationMutation implements Mistake {
         if (!(command instanceof TabletCommand.Accept accept)) {
             return command;
         }
-        return new TabletCommand.Accept(accept.from(), accept.first(), accept.messages().stream()
-                .map(message -> message instanceof OutboxMessage.CopyPart part
-                        ? new OutboxMessage.CopyPart(
-                                part.relocation(),
-                                part.resource(),
-                                part.number(),
-                                part.sent(),
-                                part.changes().stream().filter(lost.negate()).toList(),
-                                part.last())
-                        : message)
-                .toList());
+        return new TabletCommand.Accept(
+                accept.from(),
+                accept.first(),
+                accept.messages().stream()
+                        .map(message -> message instanceof OutboxMessage.CopyPart part
+                                ? new OutboxMessage.CopyPart(
+                                        part.relocation(),
+                                        part.resource(),
+                                        part.number(),
+                                        part.sent(),
+                                        part.changes().stream()
+                                                .filter(lost.negate())
+                                                .toList(),
+                                        part.last())
+                                : message)
+                        .toList());
     }
 }

@@ -1,33 +1,32 @@
 package io.sluice.node.sim;
 
+import com.google.common.primitives.Longs;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.Reply;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.state.AllRows;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.View;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.queue.ScheduleTables;
+import io.sluice.node.state.tablet.InboxRow;
+import io.sluice.node.state.tablet.TabletTables;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.sluice.node.model.Bytes;
 import java.util.HexFormat;
-import io.sluice.node.state.tablet.InboxRow;
-import io.sluice.node.state.Keys;
-import io.sluice.node.model.Limits;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import io.sluice.node.command.OutboxMessage;
-import java.util.regex.Pattern;
-import io.sluice.node.command.QueueQuery;
-import io.sluice.node.state.queue.QueueTables;
-import io.sluice.node.command.Reply;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.state.queue.ScheduleTables;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import io.sluice.node.state.Table;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.state.tablet.TabletTables;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.sluice.node.state.View;
-import com.google.common.primitives.Longs;
-
-import io.sluice.node.state.AllRows;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Where the messages of a tablet are after an entry, also those of a partial copy.
@@ -69,7 +68,11 @@ record RelocationRows(
     }
 
     private boolean read(View view) {
-        view.scan(QueueTables.SETTINGS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, row) -> queues.add(key.resource()));
+        view.scan(
+                QueueTables.SETTINGS,
+                Keys.OfResource.FIRST,
+                Keys.OfResource.END,
+                (key, row) -> queues.add(key.resource()));
         view.scan(QueueTables.MESSAGES, FIRST, END, (key, row) -> store(row.payload(), key.resource(), key.number()));
         view.scan(ScheduleTables.MESSAGES, FIRST, END, (key, row) -> store(row.payload(), key.resource(), 0));
         view.scan(
@@ -79,7 +82,11 @@ record RelocationRows(
                 (key, row) -> !(row.message() instanceof OutboxMessage.Message message)
                         || sent.add(new Sent(
                                 key.tablet(),
-                                new Place(number(message.snapshot().payload()), message.from(), message.to(), key.number()))));
+                                new Place(
+                                        number(message.snapshot().payload()),
+                                        message.from(),
+                                        message.to(),
+                                        key.number()))));
         view.scan(
                 TabletTables.INBOX,
                 new Keys.OfNumber(0),
@@ -113,8 +120,11 @@ record RelocationRows(
     /** Every row of a queue in some tables: its table, its key and a checksum. */
     static Set<String> ofQueue(RelocationTablet tablet, List<Table<?, ?>> tables, ResourceId queue) {
         Set<String> rows = new TreeSet<>();
-        tablet.read(view -> AllRows.visit(view, tables, (table, key, row) -> Longs.fromByteArray(key) != queue.value()
-                || rows.add(table + " " + HexFormat.of().formatHex(key) + " " + Arrays.hashCode(row))));
+        tablet.read(view -> AllRows.visit(
+                view,
+                tables,
+                (table, key, row) -> Longs.fromByteArray(key) != queue.value()
+                        || rows.add(table + " " + HexFormat.of().formatHex(key) + " " + Arrays.hashCode(row))));
         return rows;
     }
 }

@@ -1,38 +1,38 @@
 package io.sluice.node.sim;
 
-import java.util.ArrayList;
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.sluice.node.cluster.placement.RelocationDuty;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import java.util.concurrent.CompletableFuture;
-import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.machine.Effect;
 import io.sluice.node.command.Entry;
-import io.sluice.node.cluster.routing.Futures;
-import io.sluice.node.machine.part.Hashes;
-import java.util.List;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.fixture.StateDigest;
+import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.catalog.Relocations;
+import io.sluice.node.machine.part.Hashes;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.state.tablet.RelocationRow;
+import io.sluice.node.state.tablet.RelocationRow.Stage;
+import io.sluice.node.state.tablet.RelocationTables;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.model.catalog.Placement;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.cluster.placement.RelocationDuty;
-import io.sluice.node.state.tablet.RelocationRow;
-import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.machine.catalog.Relocations;
-import io.sluice.node.command.Reply;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.fixture.StateDigest;
-import java.util.function.Supplier;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.model.TabletId;
 import java.util.TreeMap;
-import com.google.common.collect.EnumMultiset;
-import com.google.common.collect.Multiset;
-import io.sluice.node.state.tablet.RelocationRow.Stage;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Relocates busy queues again and again, while tablets crash, clocks differ and channels stall. Even seeds have FIFO
@@ -108,7 +108,10 @@ final class RelocationSimulation {
         faulty = true;
         cluster.faultsPercent = 5;
         workload.begin(() -> faulty);
-        cluster.repeat(300, () -> faulty, () -> relocateOrCancel(random.one(workload.queues).id()));
+        cluster.repeat(
+                300,
+                () -> faulty,
+                () -> relocateOrCancel(random.one(workload.queues).id()));
         cluster.repeat(500, () -> faulty, this::disturb);
         cluster.tasks.runUntil(() -> false, HALF_MILLIS);
         cluster.tablets.forEach(tablet -> tablet.skewMillis += JUMP_MILLIS);
@@ -119,9 +122,15 @@ final class RelocationSimulation {
         cluster.faultsPercent = 0;
         cluster.tasks.runUntil(() -> false, RelocationCluster.LATE_MILLIS_MAX);
         awaitRest();
-        checker.checkEnd(workload.queues.stream().map(RelocationWorkload.Queue::id).toList());
+        checker.checkEnd(
+                workload.queues.stream().map(RelocationWorkload.Queue::id).toList());
         return new Result(
-                steps, crashes, struck, cluster.tablets.stream().map(tablet -> tablet.read(StateDigest::of)).toList());
+                steps,
+                crashes,
+                struck,
+                cluster.tablets.stream()
+                        .map(tablet -> tablet.read(StateDigest::of))
+                        .toList());
     }
 
     /** No tablet crashes any more, so this also shows that the effects of a relocation wake all duties. */
@@ -151,14 +160,18 @@ final class RelocationSimulation {
 
     private CompletableFuture<?> stepRelocation() {
         return cluster.activeRelocation()
-                .<CompletableFuture<?>>map(active -> new RelocationDuty(cluster, any -> Optional.empty()).step(active, 0))
+                .<CompletableFuture<?>>map(
+                        active -> new RelocationDuty(cluster, any -> Optional.empty()).step(active, 0))
                 .orElse(NOTHING);
     }
 
     /** As {@code CatalogDuties} does. */
     private CompletableFuture<?> dropRetired() {
-        return Futures.each(retired(), one -> cluster.send(one.tablet(), new TabletCommand.DropResource(one.resource()))
-                .thenCompose(dropped -> cluster.send(TabletId.CATALOG, new CatalogCommand.Forget(one.resource()))));
+        return Futures.each(
+                retired(),
+                one -> cluster.send(one.tablet(), new TabletCommand.DropResource(one.resource()))
+                        .thenCompose(
+                                dropped -> cluster.send(TabletId.CATALOG, new CatalogCommand.Forget(one.resource()))));
     }
 
     private List<CatalogReply.Retired> retired() {
@@ -168,11 +181,15 @@ final class RelocationSimulation {
     private CompletableFuture<?> relocateOrCancel(ResourceId queue) {
         Optional<Relocation> active = cluster.activeRelocation();
         if (active.isPresent() && random.percent(3)) {
-            return cluster.send(TabletId.CATALOG, new CatalogCommand.CancelRelocation(active.get().number(), "why not"));
+            return cluster.send(
+                    TabletId.CATALOG,
+                    new CatalogCommand.CancelRelocation(active.get().number(), "why not"));
         }
-        Optional<TabletId> target = Optional.of(random.one(RelocationCluster.SHARED)).filter(any -> random.percent(80));
+        Optional<TabletId> target =
+                Optional.of(random.one(RelocationCluster.SHARED)).filter(any -> random.percent(80));
         return cluster.send(
-                TabletId.CATALOG, new CatalogCommand.BeginRelocation(queue, target.isEmpty(), target, OptionalLong.of(0)));
+                TabletId.CATALOG,
+                new CatalogCommand.BeginRelocation(queue, target.isEmpty(), target, OptionalLong.of(0)));
     }
 
     /** One fault for a while: a slow tablet, a clock that is ahead, or a channel that stalls. */
@@ -201,7 +218,8 @@ final class RelocationSimulation {
         if (step.equals(Optional.of(Step.OPEN)) && endsWithOffer(entry)) {
             checker.checkCopy(recorded.orElseThrow());
         }
-        if (step.equals(Optional.of(Step.COPY)) && tablet.read(RelocationTables::last).orElseThrow().isSource()) {
+        if (step.equals(Optional.of(Step.COPY))
+                && tablet.read(RelocationTables::last).orElseThrow().isSource()) {
             Rule.RELOCATION.holds(cluster.activeRelocation().isPresent(), "the catalog knows of no relocation");
         }
         checker.applied(tablet, entry, replies, filled);
@@ -215,7 +233,10 @@ final class RelocationSimulation {
         return entry.items().getLast().command() instanceof TabletCommand.Accept accept
                 && accept.messages().getLast() instanceof OutboxMessage.CopyPart part
                 && part.last()
-                && entry.items().stream().filter(entry.items().getLast()::equals).count() == 1;
+                && entry.items().stream()
+                                .filter(entry.items().getLast()::equals)
+                                .count()
+                        == 1;
     }
 
     private void after(Step step, RelocationTablet tablet) {
@@ -271,7 +292,8 @@ final class RelocationSimulation {
         if (placement.generation(lost) == 0) {
             return cluster.send(
                     TabletId.CATALOG,
-                    new CatalogCommand.AbandonTablet(placement.epoch(), placement.find(lost).orElseThrow(), new ResourceId(0)));
+                    new CatalogCommand.AbandonTablet(
+                            placement.epoch(), placement.find(lost).orElseThrow(), new ResourceId(0)));
         }
         abandoning = Optional.empty();
         stages.remove(lost);
@@ -290,24 +312,30 @@ final class RelocationSimulation {
 
     private Optional<Step> stepOf(RelocationTablet tablet) {
         return tablet.read(RelocationTables::last).flatMap(now -> {
-            RelocationRow before = Objects.requireNonNullElse(stages.put(tablet.id, now), RelocationRow.ended(0, now.resource(), ""));
+            RelocationRow before =
+                    Objects.requireNonNullElse(stages.put(tablet.id, now), RelocationRow.ended(0, now.resource(), ""));
             boolean present = tablet.read(view -> CopiedTables.hasQueue(view, now.resource()));
             return now.equals(before) ? Optional.empty() : step(before.stage(), now, present);
         });
     }
 
     private Optional<Step> step(Stage before, RelocationRow now, boolean present) {
-        return Optional.ofNullable(switch (now.stage()) {
-            case COPYING -> before == Stage.CLOSED ? Step.REOPEN : now.heldUntilMillis() > cluster.tasks.nowMillis() ? Step.HOLD_FLOOD : Step.COPY;
-            case CLOSED -> Step.CLOSE;
-            case OFFERED -> Step.OFFER;
-            case RECEIVING -> Step.COPY;
-            case ENDED -> switch (before) {
-                case COPYING, CLOSED -> Step.CANCEL;
-                case OFFERED -> present ? Step.TAKE_OFFER_BACK : Step.LEAVE;
-                case RECEIVING -> present ? Step.OPEN : Step.DISCARD;
-                case ENDED -> null;
-            };
-        });
+        return Optional.ofNullable(
+                switch (now.stage()) {
+                    case COPYING ->
+                        before == Stage.CLOSED
+                                ? Step.REOPEN
+                                : now.heldUntilMillis() > cluster.tasks.nowMillis() ? Step.HOLD_FLOOD : Step.COPY;
+                    case CLOSED -> Step.CLOSE;
+                    case OFFERED -> Step.OFFER;
+                    case RECEIVING -> Step.COPY;
+                    case ENDED ->
+                        switch (before) {
+                            case COPYING, CLOSED -> Step.CANCEL;
+                            case OFFERED -> present ? Step.TAKE_OFFER_BACK : Step.LEAVE;
+                            case RECEIVING -> present ? Step.OPEN : Step.DISCARD;
+                            case ENDED -> null;
+                        };
+                });
     }
 }

@@ -1,19 +1,19 @@
 package io.sluice.node.sim;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import io.sluice.node.machine.Machine;
-import io.sluice.node.machine.assembly.Machines;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.sim.RelocationSimulation.Disaster;
 import io.sluice.node.sim.RelocationSimulation.Result;
 import io.sluice.node.sim.RelocationSimulation.Step;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Queues that change tablets (ADR 0041); {@code -Dsim.relocations=N} runs so many seeds. */
 @Tag("seeded")

@@ -1,41 +1,41 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.machine.ApplyResult;
-import java.util.ArrayList;
-import io.sluice.node.fixture.BoundedWork;
-import io.sluice.node.command.Command;
-import java.util.concurrent.CompletableFuture;
-import io.sluice.node.leader.Duty;
-import io.sluice.node.machine.Effect;
-import io.sluice.node.command.Entry;
-import io.sluice.node.command.codec.EntryCodec;
-import java.util.function.Function;
-import io.sluice.node.model.Generation;
-import java.util.stream.IntStream;
-import io.sluice.node.leader.LeaderContext;
-import io.sluice.node.model.Limits;
-import java.util.List;
-import io.sluice.node.machine.Machine;
-import io.sluice.node.fixture.MemoryStore;
-import io.sluice.node.leader.OneTablet;
-import java.util.Optional;
-import io.sluice.node.leader.queue.PollDuty;
-import io.sluice.node.raft.api.ProposeFailure;
-import io.sluice.node.command.Query;
-import io.sluice.node.leader.queue.QueueDuties;
-import io.sluice.node.leader.queue.QueuePermissions;
-import io.sluice.node.command.Reply;
-import io.sluice.node.model.RequestId;
-import io.sluice.node.fixture.StateDigest;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.api.Tablets;
-import java.util.concurrent.TimeUnit;
-import io.sluice.node.state.View;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.reflect.Reflection;
 import io.netty.util.Timer;
 import io.netty.util.TimerTask;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Entry;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.fixture.BoundedWork;
+import io.sluice.node.fixture.MemoryStore;
+import io.sluice.node.fixture.StateDigest;
+import io.sluice.node.leader.Duty;
+import io.sluice.node.leader.LeaderContext;
+import io.sluice.node.leader.OneTablet;
+import io.sluice.node.leader.queue.PollDuty;
+import io.sluice.node.leader.queue.QueueDuties;
+import io.sluice.node.leader.queue.QueuePermissions;
+import io.sluice.node.machine.ApplyResult;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.model.Generation;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.Tablets;
+import io.sluice.node.state.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A tablet of a {@link RelocationCluster}: a leader with the real duties, and a follower. Only the leader crashes, so
@@ -116,7 +116,8 @@ final class RelocationTablet {
         if (batch.isEmpty()) {
             return;
         }
-        Entry entry = new Entry(clockMillis(), batch.stream().map(Proposal::item).toList());
+        Entry entry =
+                new Entry(clockMillis(), batch.stream().map(Proposal::item).toList());
         index++;
         ApplyResult result = rows.write(tx -> BoundedWork.apply(machine, tx, 1, index, entry));
         ApplyResult followed = followerRows.write(tx -> follower.apply(tx, 1, index, entry));
@@ -170,7 +171,8 @@ final class RelocationTablet {
             machine.open(view);
             return true;
         });
-        var context = new LeaderContext(id, term, asTablets(), () -> cluster, timer(), task -> cluster.tasks.after(0, task));
+        var context =
+                new LeaderContext(id, term, asTablets(), () -> cluster, timer(), task -> cluster.tasks.after(0, task));
         var queues = new QueueDuties(
                 queue -> Optional.empty(), () -> {}, CompletableFuture.completedFuture(QueuePermissions.UNCHECKED));
         duties.addAll(OneTablet.allDuties(queues, context));

@@ -1,41 +1,41 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.api.resource.Arn;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import io.sluice.node.model.Bytes;
-import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.Command;
-import java.util.concurrent.CompletableFuture;
-import io.sluice.node.leader.topic.DeliveryMeters;
-import io.sluice.node.model.queue.IdempotencyKey;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.sluice.node.cluster.memory.MemoryBudget;
-import java.util.Optional;
-import java.util.OptionalLong;
-import io.sluice.node.model.queue.Outgoing;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.api.message.Payloads;
-import io.sluice.node.model.topic.Publication;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogReply.Placed;
+import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.leader.topic.DeliveryMeters;
+import io.sluice.node.leader.topic.TopicDelivery;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.command.ScheduleCommand;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.util.SortedMap;
-import java.util.stream.Stream;
-import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TopicCommand;
-import io.sluice.node.leader.topic.TopicDelivery;
+import io.sluice.node.model.queue.IdempotencyKey;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.topic.Publication;
+import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import io.sluice.node.command.CatalogReply.Placed;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The users of a {@link RelocationSimulation}. Two queues subscribe to a topic, and their dead letters go to a third,
@@ -77,7 +77,8 @@ final class RelocationWorkload {
         missing = create("missing");
         delete(missing.id());
         var settings = new TopicSettings(ACCOUNT, "t", new TreeMap<>(fifo ? Map.of("FifoTopic", "true") : Map.of()));
-        topic = cluster.create(name(ResourceKind.TOPIC, "t"), id -> new TopicCommand.Create(id, settings, new TreeMap<>()));
+        topic = cluster.create(
+                name(ResourceKind.TOPIC, "t"), id -> new TopicCommand.Create(id, settings, new TreeMap<>()));
         for (Queue queue : queues.subList(0, 2)) {
             cluster.await(cluster.send(topic.tablet(), subscribe(queue)));
             cluster.await(sendDeadLetters(queue, dead));
@@ -99,10 +100,12 @@ final class RelocationWorkload {
 
     /** Sends more than a copy can carry, without waiting for replies. */
     void flood(ResourceId flooded) {
-        queues.stream().filter(queue -> queue.id().equals(flooded)).forEach(queue -> IntStream.range(0, 6)
-                .forEach(i -> cluster.tasks.after(2L * i, () -> {
-                    var unused = send(queue, 3, 200_000);
-                })));
+        queues.stream()
+                .filter(queue -> queue.id().equals(flooded))
+                .forEach(queue -> IntStream.range(0, 6)
+                        .forEach(i -> cluster.tasks.after(2L * i, () -> {
+                            var unused = send(queue, 3, 200_000);
+                        })));
     }
 
     void delete(ResourceId queue) {
@@ -136,7 +139,9 @@ final class RelocationWorkload {
     private CompletableFuture<?> retryOldCall() {
         Call old = random.one(random.percent(50) ? calls : calls.subList(Math.max(0, calls.size() - 30), calls.size()));
         boolean keyed = old.command() instanceof QueueCommand.Send send
-                && (fifo || send.messages().stream().allMatch(message -> message.key().isPresent()));
+                && (fifo
+                        || send.messages().stream()
+                                .allMatch(message -> message.key().isPresent()));
         return keyed && !purges && random.percent(50) ? call(old.queue(), old.command()) : attempt(old);
     }
 
@@ -145,7 +150,10 @@ final class RelocationWorkload {
         return call(
                 queue,
                 new QueueCommand.Send(
-                        queue.id(), Stream.generate(() -> message(keyed, paddingBytes)).limit(count).toList()));
+                        queue.id(),
+                        Stream.generate(() -> message(keyed, paddingBytes))
+                                .limit(count)
+                                .toList()));
     }
 
     private Outgoing message(boolean keyed, int paddingBytes) {
@@ -158,7 +166,8 @@ final class RelocationWorkload {
                 fifo ? "d" + numbers : "",
                 false,
                 random.millis(10, List.of(3_600_000L)),
-                Optional.of(new IdempotencyKey("k" + numbers, OptionalLong.empty(), Bytes.EMPTY)).filter(any -> keyed));
+                Optional.of(new IdempotencyKey("k" + numbers, OptionalLong.empty(), Bytes.EMPTY))
+                        .filter(any -> keyed));
     }
 
     private CompletableFuture<?> schedule() {
@@ -166,7 +175,8 @@ final class RelocationWorkload {
         long dueMillis = cluster.catalog().clockMillis() + random.below(4_000);
         return call(
                 queue,
-                new ScheduleCommand.Schedule(queue.id(), "s" + numbers, message(false, 0), dueMillis, Optional.empty()));
+                new ScheduleCommand.Schedule(
+                        queue.id(), "s" + numbers, message(false, 0), dueMillis, Optional.empty()));
     }
 
     /** Deletes what it receives, or lets the lease end, or is gone while a retry of its receive may be on its way. */
@@ -196,17 +206,19 @@ final class RelocationWorkload {
         if (random.percent(50)) {
             return sendDeadLetters(queue, random.percent(30) ? missing : dead);
         }
-        Optional<QueueCommand.Destination> to = Optional.of(
-                        new QueueCommand.Destination(queue.id(), address(queue), queue.name().name()))
+        Optional<QueueCommand.Destination> to = Optional.of(new QueueCommand.Destination(
+                        queue.id(), address(queue), queue.name().name()))
                 .filter(any -> random.percent(50));
         return call(dead, new QueueCommand.StartMove(dead.id(), to, 20, Optional.empty(), Optional.empty()));
     }
 
     private CompletableFuture<?> sendDeadLetters(Queue from, Queue to) {
-        var redrive = new QueueCommand.Redrive(to.id(), address(to), 1, to.name().name());
+        var redrive =
+                new QueueCommand.Redrive(to.id(), address(to), 1, to.name().name());
         return call(
                 from,
-                new QueueCommand.Configure(from.id(), new TreeMap<>(Map.of("RedrivePolicy", "{}")), Optional.of(redrive)));
+                new QueueCommand.Configure(
+                        from.id(), new TreeMap<>(Map.of("RedrivePolicy", "{}")), Optional.of(redrive)));
     }
 
     /** One message for each subscriber, so that a delivery has two queues if they share a tablet. */
@@ -220,7 +232,10 @@ final class RelocationWorkload {
             messages.add(new Publication(
                     Payloads.encode(body, new byte[0], List.of(), "", "", group, id), body.length, group, id, false));
         }
-        return cluster.call(topic.tablet(), new RequestId(2, first, 0, true), new TopicCommand.Publish(topic.resource(), messages))
+        return cluster.call(
+                        topic.tablet(),
+                        new RequestId(2, first, 0, true),
+                        new TopicCommand.Publish(topic.resource(), messages))
                 .thenAccept(reply -> IntStream.range(0, reply instanceof Reply.Rejected ? 0 : messages.size())
                         .forEach(i -> checker.published(first + i, queues.get(i).id())));
     }
@@ -258,7 +273,8 @@ final class RelocationWorkload {
         ResourceName name = name(ResourceKind.QUEUE, queue);
         SortedMap<String, String> attributes = new TreeMap<>(fifo ? Map.of("FifoQueue", "true") : Map.of());
         attributes.put("TraceRetentionPeriod", "60");
-        Placed placed = cluster.create(name, id -> new QueueCommand.Create(id, name.name(), attributes, new TreeMap<>()));
+        Placed placed =
+                cluster.create(name, id -> new QueueCommand.Create(id, name.name(), attributes, new TreeMap<>()));
         return new Queue(name, placed.resource(), new ArrayList<>(List.of(placed.tablet())));
     }
 

@@ -1,15 +1,15 @@
 package io.sluice.node.sim;
 
-import com.google.common.reflect.Reflection;
-import io.sluice.node.cluster.routing.Router;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.reflect.Reflection;
 import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.api.secret.SecretSeal;
 import io.sluice.node.api.topic.Push;
 import io.sluice.node.api.topic.Sms;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.creator.WorkPermissions;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.leader.topic.Fanout;
@@ -65,9 +65,10 @@ final class SimulatedEndpoints implements Providers {
 
     /** For topics whose subscribers are all in the cluster. */
     static Fanout.Factory fanoutsOfQueues(Router router, DeterministicTasks tasks) {
-        return fanouts(router, tasks, Optional.empty(), Reflection.newProxy(Providers.class, (proxy, method, arguments) -> {
-            throw new UnsupportedOperationException(method.getName());
-        }));
+        return fanouts(
+                router, tasks, Optional.empty(), Reflection.newProxy(Providers.class, (proxy, method, arguments) -> {
+                    throw new UnsupportedOperationException(method.getName());
+                }));
     }
 
     private static Fanout.Factory fanouts(

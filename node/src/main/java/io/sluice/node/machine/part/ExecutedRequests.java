@@ -1,13 +1,12 @@
 package io.sluice.node.machine.part;
 
-import io.sluice.node.state.Table;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.ExecutedRequestsRow;
-import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -98,10 +97,7 @@ final class ExecutedRequests {
         }
         while (!buckets.isEmpty() && isDue(buckets.getFirst(), nowMillis)) {
             Bucket oldest = buckets.removeFirst();
-            tx.deleteRange(
-                    table,
-                    new Keys.OfNumber(oldest.firstIndex),
-                    new Keys.OfNumber(oldest.lastIndex + 1));
+            tx.deleteRange(table, new Keys.OfNumber(oldest.firstIndex), new Keys.OfNumber(oldest.lastIndex + 1));
         }
     }
 

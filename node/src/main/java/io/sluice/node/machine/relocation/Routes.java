@@ -1,18 +1,18 @@
 package io.sluice.node.machine.relocation;
 
-import java.util.ArrayList;
-import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Optional;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.state.queue.QueueTables;
-import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.state.tablet.RouteRow;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.tablet.RelocationTables;
+import io.sluice.node.state.tablet.RouteRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Keeps the messages from one queue to another in order while the destination relocates. No message takes a shorter

@@ -1,14 +1,15 @@
 package io.sluice.node.machine.relocation;
 
-import io.sluice.node.state.Keys;
-import java.util.Map;
-import java.util.regex.Pattern;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.node.model.ResourceId;
-import java.util.stream.Stream;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A relocation would silently leave the rows of a forgotten table behind. */
 final class CopiedTablesTest {
@@ -36,8 +37,9 @@ final class CopiedTablesTest {
 
     @Test
     void everyTableIsEitherCopiedOrLocal() {
-        Stream<TableId> local =
-                LOCAL.values().stream().flatMap(Pattern.compile("\\s+")::splitAsStream).map(TableId::valueOf);
+        Stream<TableId> local = LOCAL.values().stream()
+                .flatMap(Pattern.compile("\\s+")::splitAsStream)
+                .map(TableId::valueOf);
 
         assertThat(Stream.concat(CopiedTables.ALL.stream().map(Table::id), local))
                 .containsExactlyInAnyOrder(TableId.values());
@@ -48,7 +50,9 @@ final class CopiedTablesTest {
         ResourceId queue = new ResourceId(7);
         for (Table<?, ?> table : CopiedTables.ALL) {
             Object first = CopiedTables.firstKey(table, queue);
-            assertThat(first).isInstanceOfSatisfying(Keys.Owned.class, key -> assertThat(key.resource()).isEqualTo(queue));
+            assertThat(first)
+                    .isInstanceOfSatisfying(
+                            Keys.Owned.class, key -> assertThat(key.resource()).isEqualTo(queue));
         }
     }
 }
