@@ -213,7 +213,7 @@ final class RelocationChecker {
     private void found(Place place, @Nullable Place before) {
         int message = place.message();
         boolean once = places.put(message, place) == null && !gone.contains(message);
-        Rule.Q2_NO_INVENTION.holds(once || abandoned.isPresent(), "stored twice: ", place, ", before at ", before);
+        Rule.Q2_NO_INVENTION.holds(once || abandoned.isPresent(), "stored twice: ", place);
         if (before == null) {
             published.remove(message);
             departures.put(message, entries);

@@ -128,6 +128,7 @@ enum RelocationMutation implements Mistake {
         }
     };
 
+    @SuppressWarnings("ImmutableEnumChecker") // List.of
     private final List<Rule> broken;
 
     RelocationMutation(Rule... broken) {

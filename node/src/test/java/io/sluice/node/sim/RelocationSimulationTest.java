@@ -34,10 +34,11 @@ final class RelocationSimulationTest {
         }
 
         System.out.printf("simulated %s, crashes after %s, and %s%n", steps, crashes, disasters);
-        assertThat(crashes).contains(Step.RECORD, Step.COPY, Step.CLOSE, Step.OFFER, Step.OPEN, Step.LEAVE, Step.END);
+        assertThat(crashes.elementSet())
+                .contains(Step.RECORD, Step.COPY, Step.CLOSE, Step.OFFER, Step.OPEN, Step.LEAVE, Step.END);
         if (Seeds.areAll()) {
-            assertThat(crashes).contains(Step.values());
-            assertThat(disasters).contains(Disaster.values());
+            assertThat(steps.elementSet()).contains(Step.values());
+            assertThat(disasters.elementSet()).contains(Disaster.values());
         }
     }
 
