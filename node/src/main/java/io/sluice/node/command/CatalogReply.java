@@ -29,7 +29,7 @@ public sealed interface CatalogReply extends Reply {
      *
      * @param defaultLimits of a queue that is being created: those that its account gives to new queues
      * @param relocation number of the one that has brought it to its tablet; 0 for none
-     * @param relocating only told to {@link CatalogQuery.FindReplacement}
+     * @param relocating only told to queries
      */
     record Placed(
             ResourceId resource,

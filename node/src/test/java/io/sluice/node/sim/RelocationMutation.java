@@ -1,8 +1,11 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -15,6 +18,7 @@ import io.sluice.node.model.RowChange;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.CopyRow;
 import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
@@ -34,6 +38,13 @@ enum RelocationMutation implements Mistake {
                     ? new TabletReply.Accepted(deliver.batch().targets().stream()
                             .map(target -> target.resource().value())
                             .toList())
+                    : reply;
+        }
+
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return query instanceof CatalogQuery.Locate && reply instanceof CatalogReply.Placed placed
+                    ? new CatalogReply.Placed(placed.resource(), placed.tablet(), true)
                     : reply;
         }
     },

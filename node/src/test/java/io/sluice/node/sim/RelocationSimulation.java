@@ -270,7 +270,11 @@ final class RelocationSimulation {
         struck = Optional.of(disaster);
         switch (disaster) {
             case DELETION -> workload.delete(relocation.resource());
-            case ABANDONED_SOURCE, ABANDONED_TARGET -> lose(lost);
+            case ABANDONED_TARGET -> lose(lost);
+            case ABANDONED_SOURCE -> {
+                lose(lost);
+                crash(cluster.tablet(relocation.target()), random.below(2 * RelocationCluster.LATE_MILLIS_MAX));
+            }
             case ABANDONED_TARGET_OF_A_SILENT_SOURCE -> {
                 crash(cluster.tablet(relocation.source()), 2 * RelocationCluster.LATE_MILLIS_MAX);
                 cluster.tasks.after(random.below(2_000), () -> lose(lost));

@@ -66,6 +66,10 @@ record Destinations(
                 // The repeated round finds the new shards, or that the stream is gone.
                 throw ProposeFailure.unknown("a stream is being resharded");
             }
+            if (!why.full() && placed.filter(CatalogReply.Placed::relocating).isPresent()) {
+                // Its source was abandoned. The end of the relocation tells whether the target has the queue.
+                throw ProposeFailure.unknown("a subscribed queue is relocating");
+            }
             ResourceName name = transfer.resource().orElseThrow();
             return new Transfer.Refusal(
                     transfer.from(why.first()),

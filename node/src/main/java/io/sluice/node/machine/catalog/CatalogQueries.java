@@ -58,7 +58,7 @@ final class CatalogQueries {
     private Reply locate(CatalogQuery.Locate query, ReadContext context) {
         return context.view()
                 .get(CatalogTables.NAMES, CatalogTables.nameKey(query.name()))
-                .flatMap(name -> placed(context.view(), name.resource(), false))
+                .flatMap(name -> placed(context.view(), name.resource()))
                 .orElseGet(() -> new Reply.Rejected(
                         RejectionCode.RESOURCE_MISSING, query.name().name()));
     }
@@ -133,7 +133,7 @@ final class CatalogQueries {
     /** Finds the active resource that has a name now, in the account of another resource. */
     private Reply findReplacement(CatalogQuery.FindReplacement query, ReadContext context) {
         View view = context.view();
-        return placed(view, query.original(), Relocations.isRelocating(view, query.original()))
+        return placed(view, query.original())
                 .or(() -> resource(view, query.neighbour())
                         .map(ResourceRow::name)
                         .map(near -> new ResourceName(near.kind(), near.account(), query.name()))
@@ -141,7 +141,8 @@ final class CatalogQueries {
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, query.name()));
     }
 
-    private static Optional<Reply> placed(View view, ResourceId resource, boolean relocating) {
+    private static Optional<Reply> placed(View view, ResourceId resource) {
+        boolean relocating = Relocations.isRelocating(view, resource);
         return resource(view, resource)
                 .filter(row -> row.state() == State.ACTIVE)
                 .map(row -> new CatalogReply.Placed(
