@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -226,6 +227,12 @@ public final class NodeProcess {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + id(), e);
         }
+    }
+
+    public Duration cpuTime() {
+        return ProcessHandle.of(pid())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow();
     }
 
     /** What the process takes of memory now, once its heap was collected. */

@@ -41,6 +41,12 @@ public record Placements(Cluster cluster) {
         return cluster.nodes().stream().filter(node -> !holders.contains(node)).toList();
     }
 
+    /** Waits for one, because leaders are being balanced after a node's return. */
+    public NodeProcess leaderOf(int tablet) {
+        return cluster.node(await().atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> cluster.tablets().get(tablet).getLeaderNodeId(), id -> !id.isEmpty()));
+    }
+
     /** The tablets of an owner such as {@code queue orders}. */
     public List<Integer> ownedBy(String owner) {
         return cluster.placement().getOwnersMap().entrySet().stream()

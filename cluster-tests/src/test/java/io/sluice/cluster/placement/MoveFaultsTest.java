@@ -67,7 +67,7 @@ final class MoveFaultsTest {
     }
 
     private void moveAndKill(String step, Party party) throws IOException {
-        NodeProcess leader = leaderOf(1);
+        NodeProcess leader = placements.leaderOf(1);
         NodeProcess from = placements.holders(1).stream()
                 .filter(node -> node != leader)
                 .findFirst()
@@ -118,12 +118,6 @@ final class MoveFaultsTest {
             System.out.println(name + ": " + values);
             assertThat(values.get(9)).as(name).isPositive().isLessThan(values.get(1) + slack);
         });
-    }
-
-    /** Leaders are being balanced after a node's return. */
-    private NodeProcess leaderOf(int tablet) {
-        return cluster.node(await().atMost(Cluster.HEALTHY_WITHIN)
-                .until(() -> cluster.tablets().get(tablet).getLeaderNodeId(), id -> !id.isEmpty()));
     }
 
     /** Each flush of RocksDB adds table files. Those that are deleted but still open do count. */

@@ -88,7 +88,7 @@ final class ScaleOutTest {
             client.streams().createStream(stream, 15);
             long bytesBefore = segmentBytes();
             Map<NodeProcess, Duration> before =
-                    cluster.nodes().stream().collect(Collectors.toMap(node -> node, ScaleOutTest::cpu));
+                    cluster.nodes().stream().collect(Collectors.toMap(node -> node, NodeProcess::cpuTime));
             for (int first = 0; first < 100_000; first += 500) {
                 client.streams()
                         .putAll(
@@ -98,7 +98,7 @@ final class ScaleOutTest {
                                         .toList());
             }
             List<Long> cpuMillis = cluster.nodes().stream()
-                    .map(node -> cpu(node).minus(before.get(node)).toMillis())
+                    .map(node -> node.cpuTime().minus(before.get(node)).toMillis())
                     .toList();
             long bytes = segmentBytes() - bytesBefore;
             System.out.println(stream + ": " + bytes / MB + " MB of segments, CPU ms " + cpuMillis);
@@ -113,12 +113,6 @@ final class ScaleOutTest {
                         .flatMap(tablet -> tablet.getReplicasList().stream())
                         .allMatch(replica -> replica.getSnapshotIndex() == replica.getCommitIndex()));
         return (long) Metrics.of(cluster).sum("sluice_tablet_store_bytes", "where=\"segment\"");
-    }
-
-    private static Duration cpu(NodeProcess node) {
-        return ProcessHandle.of(node.pid())
-                .flatMap(process -> process.info().totalCpuDuration())
-                .orElseThrow();
     }
 
     private void addSixthNode() throws Exception {
