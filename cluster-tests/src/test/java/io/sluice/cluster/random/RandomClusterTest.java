@@ -170,6 +170,7 @@ final class RandomClusterTest {
             nodes.healAll();
             operations.finish();
             new Operator(nodes.cluster()).awaitSettled();
+            operations.assertRelocationsEnd();
             operations.assertBackupIsWhole();
         }
     }

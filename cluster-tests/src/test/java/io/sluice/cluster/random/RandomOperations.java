@@ -2,20 +2,27 @@ package io.sluice.cluster.random;
 
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.MessageOrBuilder;
+import com.google.protobuf.TextFormat;
+import io.sluice.api.v1.CancelRelocationRequest;
 import io.sluice.api.v1.EncryptionKeyStatus;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.Commands;
+import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.Relocations;
 import io.sluice.cluster.storage.KeyFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Draws what an operator does. Commands run in the background, and may fail or be refused amid the faults. */
@@ -24,11 +31,13 @@ final class RandomOperations implements AutoCloseable {
     private final ClusterView view;
     private final String stream;
     private final List<String> keys;
+    private final List<String> queues;
     private final Operator operator;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final PendingRemovals removals = new PendingRemovals();
     private CompletableFuture<?> backup = CompletableFuture.allOf();
     private CompletableFuture<?> memberChange = CompletableFuture.allOf();
+    private String relocating;
 
     /** Also has the records of the stream uploaded to the tier. */
     RandomOperations(EmbeddedCluster nodes, ClusterView view, String stream) {
@@ -40,7 +49,13 @@ final class RandomOperations implements AutoCloseable {
             keys = KeyFiles.listed(client).stream()
                     .map(EncryptionKeyStatus::getKeyId)
                     .toList();
+            // Each probe must stay on its tablet.
+            queues = client.queues().listQueues("").stream()
+                    .map(url -> url.substring(url.lastIndexOf('/') + 1))
+                    .filter(queue -> !queue.startsWith("probe"))
+                    .toList();
         }
+        relocating = queues.getFirst();
         operator.run("stream set " + stream + " local-retention 1s");
     }
 
@@ -67,6 +82,37 @@ final class RandomOperations implements AutoCloseable {
         } else if (memberChange.isDone()) {
             changeMembers(pick(nodes.nodes(), choice));
         }
+        drawRelocation(new SplittableRandom(choice), tablet);
+    }
+
+    /** Relocates a queue of the loads to a tablet of its own or to this one, or cancels the last attempt. */
+    private void drawRelocation(SplittableRandom random, int tablet) {
+        int kind = random.nextInt(100);
+        Endpoint endpoint = nodes.cluster().endpoint(pick(nodes.nodes(), random.nextInt(Integer.MAX_VALUE)));
+        if (kind < 50) {
+            relocating = pick(queues, random.nextInt(Integer.MAX_VALUE));
+            // Each dedicated tablet costs every round some time, so only two queues ever get one.
+            var request = queues.indexOf(relocating) < 2 && random.nextBoolean()
+                    ? Relocations.request(relocating, true)
+                    : Relocations.request(relocating, Math.max(1, tablet));
+            call("relocate", request, () -> Relocations.stub(endpoint).relocateQueue(request));
+        } else if (kind < 65) {
+            var request =
+                    CancelRelocationRequest.newBuilder().setQueue(relocating).build();
+            call(
+                    "cancel the relocation",
+                    request,
+                    () -> Relocations.stub(endpoint).cancelRelocation(request));
+        }
+    }
+
+    private void call(String verb, MessageOrBuilder request, Supplier<?> call) {
+        String command =
+                verb + " " + TextFormat.printer().emittingSingleLine(true).printToString(request);
+        nodes.note(command);
+        var unused = CompletableFuture.supplyAsync(call, threads)
+                .whenComplete((_, thrown) -> nodes.note(
+                        thrown == null ? "  done: " + command : "  failed: " + command + ": " + thrown.getMessage()));
     }
 
     private void changeMembers(NodeProcess chosen) {
@@ -106,6 +152,15 @@ final class RandomOperations implements AutoCloseable {
                     outsiders().forEach(node -> operator.attempt("node add --no-wait " + node.place()));
                     return view.activeMembers().size() == nodes.nodes().size();
                 });
+    }
+
+    /** No relocation may be stuck, and none may have left anything behind that stops the next one. */
+    void assertRelocationsEnd() {
+        Relocations relocations = new Relocations(nodes.cluster());
+        await("the end of the last relocation")
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(relocations::last, last -> Relocations.Step.of(last) == Relocations.Step.ENDED);
+        List.of(1, 2).forEach(tablet -> relocations.complete(Relocations.request(relocating, tablet)));
     }
 
     void assertBackupIsWhole() {
