@@ -20,6 +20,63 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Whether a relocation runs, or how it has ended.
+type RelocationState int32
+
+const (
+	// Never sent.
+	RelocationState_RELOCATION_STATE_UNSPECIFIED RelocationState = 0
+	// It has not ended.
+	RelocationState_RELOCATION_STATE_RUNNING RelocationState = 1
+	// The queue is on the new tablet.
+	RelocationState_RELOCATION_STATE_COMPLETED RelocationState = 2
+	// The queue has stayed on its tablet. An operator asked for that, or the relocation could not go on.
+	RelocationState_RELOCATION_STATE_CANCELLED RelocationState = 3
+)
+
+// Enum value maps for RelocationState.
+var (
+	RelocationState_name = map[int32]string{
+		0: "RELOCATION_STATE_UNSPECIFIED",
+		1: "RELOCATION_STATE_RUNNING",
+		2: "RELOCATION_STATE_COMPLETED",
+		3: "RELOCATION_STATE_CANCELLED",
+	}
+	RelocationState_value = map[string]int32{
+		"RELOCATION_STATE_UNSPECIFIED": 0,
+		"RELOCATION_STATE_RUNNING":     1,
+		"RELOCATION_STATE_COMPLETED":   2,
+		"RELOCATION_STATE_CANCELLED":   3,
+	}
+)
+
+func (x RelocationState) Enum() *RelocationState {
+	p := new(RelocationState)
+	*p = x
+	return p
+}
+
+func (x RelocationState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (RelocationState) Descriptor() protoreflect.EnumDescriptor {
+	return file_sluice_api_v1_placement_proto_enumTypes[0].Descriptor()
+}
+
+func (RelocationState) Type() protoreflect.EnumType {
+	return &file_sluice_api_v1_placement_proto_enumTypes[0]
+}
+
+func (x RelocationState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use RelocationState.Descriptor instead.
+func (RelocationState) EnumDescriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{0}
+}
+
 // Request of DescribePlacement.
 type DescribePlacementRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -73,7 +130,9 @@ type DescribePlacementResponse struct {
 	// By node id, for the running nodes that have one.
 	Zones map[string]string `protobuf:"bytes,6,rep,name=zones,proto3" json:"zones,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// By dedicated tablet: the kind and name of its owner, or `spare`.
-	Owners        map[int32]string `protobuf:"bytes,7,rep,name=owners,proto3" json:"owners,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Owners map[int32]string `protobuf:"bytes,7,rep,name=owners,proto3" json:"owners,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The running relocation, or else the last one; absent if there never was one.
+	Relocation    *Relocation `protobuf:"bytes,8,opt,name=relocation,proto3" json:"relocation,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -153,6 +212,13 @@ func (x *DescribePlacementResponse) GetZones() map[string]string {
 func (x *DescribePlacementResponse) GetOwners() map[int32]string {
 	if x != nil {
 		return x.Owners
+	}
+	return nil
+}
+
+func (x *DescribePlacementResponse) GetRelocation() *Relocation {
+	if x != nil {
+		return x.Relocation
 	}
 	return nil
 }
@@ -625,12 +691,664 @@ func (x *AbandonTabletResponse) GetLosses() []string {
 	return nil
 }
 
+// The way of a queue from one tablet to another.
+type Relocation struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Counts the relocations of the cluster.
+	Number int64 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	// Name of the queue.
+	QueueName string `protobuf:"bytes,2,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
+	// The account that owns it.
+	Account string `protobuf:"bytes,3,opt,name=account,proto3" json:"account,omitempty"`
+	// The tablet that the queue leaves.
+	FromTabletId int32 `protobuf:"varint,4,opt,name=from_tablet_id,json=fromTabletId,proto3" json:"from_tablet_id,omitempty"`
+	// The tablet that it goes to.
+	ToTabletId int32 `protobuf:"varint,5,opt,name=to_tablet_id,json=toTabletId,proto3" json:"to_tablet_id,omitempty"`
+	// Whether it runs, or how it has ended.
+	State RelocationState `protobuf:"varint,6,opt,name=state,proto3,enum=sluice.api.v1.RelocationState" json:"state,omitempty"`
+	// What it does or waits for, or why it was cancelled, for people to read.
+	Detail string `protobuf:"bytes,7,opt,name=detail,proto3" json:"detail,omitempty"`
+	// While it runs, how much of `total_bytes` has been copied.
+	CopiedBytes int64 `protobuf:"varint,8,opt,name=copied_bytes,json=copiedBytes,proto3" json:"copied_bytes,omitempty"`
+	// What the queue stored when the relocation began.
+	TotalBytes    int64 `protobuf:"varint,9,opt,name=total_bytes,json=totalBytes,proto3" json:"total_bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Relocation) Reset() {
+	*x = Relocation{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Relocation) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Relocation) ProtoMessage() {}
+
+func (x *Relocation) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Relocation.ProtoReflect.Descriptor instead.
+func (*Relocation) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *Relocation) GetNumber() int64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Relocation) GetQueueName() string {
+	if x != nil {
+		return x.QueueName
+	}
+	return ""
+}
+
+func (x *Relocation) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
+func (x *Relocation) GetFromTabletId() int32 {
+	if x != nil {
+		return x.FromTabletId
+	}
+	return 0
+}
+
+func (x *Relocation) GetToTabletId() int32 {
+	if x != nil {
+		return x.ToTabletId
+	}
+	return 0
+}
+
+func (x *Relocation) GetState() RelocationState {
+	if x != nil {
+		return x.State
+	}
+	return RelocationState_RELOCATION_STATE_UNSPECIFIED
+}
+
+func (x *Relocation) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
+}
+
+func (x *Relocation) GetCopiedBytes() int64 {
+	if x != nil {
+		return x.CopiedBytes
+	}
+	return 0
+}
+
+func (x *Relocation) GetTotalBytes() int64 {
+	if x != nil {
+		return x.TotalBytes
+	}
+	return 0
+}
+
+// Request of RelocateQueue.
+type RelocateQueueRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Name or ARN of the queue. A name is looked up in the caller's account.
+	Queue string `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	// Where it goes; one is required.
+	//
+	// Types that are valid to be assigned to Target:
+	//
+	//	*RelocateQueueRequest_Dedicated
+	//	*RelocateQueueRequest_Shared
+	//	*RelocateQueueRequest_TabletId
+	Target        isRelocateQueueRequest_Target `protobuf_oneof:"target"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RelocateQueueRequest) Reset() {
+	*x = RelocateQueueRequest{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RelocateQueueRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RelocateQueueRequest) ProtoMessage() {}
+
+func (x *RelocateQueueRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RelocateQueueRequest.ProtoReflect.Descriptor instead.
+func (*RelocateQueueRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *RelocateQueueRequest) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+func (x *RelocateQueueRequest) GetTarget() isRelocateQueueRequest_Target {
+	if x != nil {
+		return x.Target
+	}
+	return nil
+}
+
+func (x *RelocateQueueRequest) GetDedicated() bool {
+	if x != nil {
+		if x, ok := x.Target.(*RelocateQueueRequest_Dedicated); ok {
+			return x.Dedicated
+		}
+	}
+	return false
+}
+
+func (x *RelocateQueueRequest) GetShared() bool {
+	if x != nil {
+		if x, ok := x.Target.(*RelocateQueueRequest_Shared); ok {
+			return x.Shared
+		}
+	}
+	return false
+}
+
+func (x *RelocateQueueRequest) GetTabletId() int32 {
+	if x != nil {
+		if x, ok := x.Target.(*RelocateQueueRequest_TabletId); ok {
+			return x.TabletId
+		}
+	}
+	return 0
+}
+
+type isRelocateQueueRequest_Target interface {
+	isRelocateQueueRequest_Target()
+}
+
+type RelocateQueueRequest_Dedicated struct {
+	// If true, to a tablet of its own.
+	Dedicated bool `protobuf:"varint,2,opt,name=dedicated,proto3,oneof"`
+}
+
+type RelocateQueueRequest_Shared struct {
+	// If true, from its own tablet to the shared one with the fewest resources.
+	Shared bool `protobuf:"varint,3,opt,name=shared,proto3,oneof"`
+}
+
+type RelocateQueueRequest_TabletId struct {
+	// To this shared tablet.
+	TabletId int32 `protobuf:"varint,4,opt,name=tablet_id,json=tabletId,proto3,oneof"`
+}
+
+func (*RelocateQueueRequest_Dedicated) isRelocateQueueRequest_Target() {}
+
+func (*RelocateQueueRequest_Shared) isRelocateQueueRequest_Target() {}
+
+func (*RelocateQueueRequest_TabletId) isRelocateQueueRequest_Target() {}
+
+// Response of RelocateQueue.
+type RelocateQueueResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Absent if the queue is there already.
+	Relocation    *Relocation `protobuf:"bytes,1,opt,name=relocation,proto3" json:"relocation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RelocateQueueResponse) Reset() {
+	*x = RelocateQueueResponse{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RelocateQueueResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RelocateQueueResponse) ProtoMessage() {}
+
+func (x *RelocateQueueResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RelocateQueueResponse.ProtoReflect.Descriptor instead.
+func (*RelocateQueueResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *RelocateQueueResponse) GetRelocation() *Relocation {
+	if x != nil {
+		return x.Relocation
+	}
+	return nil
+}
+
+// Request of CancelRelocation.
+type CancelRelocationRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Name or ARN of the queue.
+	Queue         string `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CancelRelocationRequest) Reset() {
+	*x = CancelRelocationRequest{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CancelRelocationRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CancelRelocationRequest) ProtoMessage() {}
+
+func (x *CancelRelocationRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CancelRelocationRequest.ProtoReflect.Descriptor instead.
+func (*CancelRelocationRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *CancelRelocationRequest) GetQueue() string {
+	if x != nil {
+		return x.Queue
+	}
+	return ""
+}
+
+// Response of CancelRelocation.
+type CancelRelocationResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// It still runs until DescribePlacement shows its end. Absent if the queue is not relocating.
+	Relocation    *Relocation `protobuf:"bytes,1,opt,name=relocation,proto3" json:"relocation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CancelRelocationResponse) Reset() {
+	*x = CancelRelocationResponse{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CancelRelocationResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CancelRelocationResponse) ProtoMessage() {}
+
+func (x *CancelRelocationResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CancelRelocationResponse.ProtoReflect.Descriptor instead.
+func (*CancelRelocationResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *CancelRelocationResponse) GetRelocation() *Relocation {
+	if x != nil {
+		return x.Relocation
+	}
+	return nil
+}
+
+// Request of PlanRelocations.
+type PlanRelocationsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// For how long to measure, 1 to 15; 0 for 5.
+	MeasureSeconds int32 `protobuf:"varint,1,opt,name=measure_seconds,json=measureSeconds,proto3" json:"measure_seconds,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *PlanRelocationsRequest) Reset() {
+	*x = PlanRelocationsRequest{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PlanRelocationsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PlanRelocationsRequest) ProtoMessage() {}
+
+func (x *PlanRelocationsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PlanRelocationsRequest.ProtoReflect.Descriptor instead.
+func (*PlanRelocationsRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *PlanRelocationsRequest) GetMeasureSeconds() int32 {
+	if x != nil {
+		return x.MeasureSeconds
+	}
+	return 0
+}
+
+// Response of PlanRelocations.
+type PlanRelocationsResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The data tablets that have a leader and are not spare.
+	Tablets []*TabletLoad `protobuf:"bytes,1,rep,name=tablets,proto3" json:"tablets,omitempty"`
+	// At most 16, in the order in which to make them. None if the load is even or small, or no queue can even it out.
+	Relocations []*ProposedRelocation `protobuf:"bytes,2,rep,name=relocations,proto3" json:"relocations,omitempty"`
+	// What else would help, for people to read.
+	Advice        []string `protobuf:"bytes,3,rep,name=advice,proto3" json:"advice,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PlanRelocationsResponse) Reset() {
+	*x = PlanRelocationsResponse{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PlanRelocationsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PlanRelocationsResponse) ProtoMessage() {}
+
+func (x *PlanRelocationsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PlanRelocationsResponse.ProtoReflect.Descriptor instead.
+func (*PlanRelocationsResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *PlanRelocationsResponse) GetTablets() []*TabletLoad {
+	if x != nil {
+		return x.Tablets
+	}
+	return nil
+}
+
+func (x *PlanRelocationsResponse) GetRelocations() []*ProposedRelocation {
+	if x != nil {
+		return x.Relocations
+	}
+	return nil
+}
+
+func (x *PlanRelocationsResponse) GetAdvice() []string {
+	if x != nil {
+		return x.Advice
+	}
+	return nil
+}
+
+// The load of a tablet: the messages that enter or leave its queues, and those that its topics and streams get.
+type TabletLoad struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Id of the tablet.
+	TabletId int32 `protobuf:"varint,1,opt,name=tablet_id,json=tabletId,proto3" json:"tablet_id,omitempty"`
+	// A dedicated tablet neither gives nor takes a queue.
+	Dedicated bool `protobuf:"varint,2,opt,name=dedicated,proto3" json:"dedicated,omitempty"`
+	// As measured.
+	MessagesPerSecond int64 `protobuf:"varint,3,opt,name=messages_per_second,json=messagesPerSecond,proto3" json:"messages_per_second,omitempty"`
+	// The part of that which belongs to topics and streams. They do not relocate.
+	FixedPerSecond int64 `protobuf:"varint,4,opt,name=fixed_per_second,json=fixedPerSecond,proto3" json:"fixed_per_second,omitempty"`
+	// What `messages_per_second` would be after all proposed relocations.
+	PlannedPerSecond int64 `protobuf:"varint,5,opt,name=planned_per_second,json=plannedPerSecond,proto3" json:"planned_per_second,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *TabletLoad) Reset() {
+	*x = TabletLoad{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TabletLoad) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TabletLoad) ProtoMessage() {}
+
+func (x *TabletLoad) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TabletLoad.ProtoReflect.Descriptor instead.
+func (*TabletLoad) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *TabletLoad) GetTabletId() int32 {
+	if x != nil {
+		return x.TabletId
+	}
+	return 0
+}
+
+func (x *TabletLoad) GetDedicated() bool {
+	if x != nil {
+		return x.Dedicated
+	}
+	return false
+}
+
+func (x *TabletLoad) GetMessagesPerSecond() int64 {
+	if x != nil {
+		return x.MessagesPerSecond
+	}
+	return 0
+}
+
+func (x *TabletLoad) GetFixedPerSecond() int64 {
+	if x != nil {
+		return x.FixedPerSecond
+	}
+	return 0
+}
+
+func (x *TabletLoad) GetPlannedPerSecond() int64 {
+	if x != nil {
+		return x.PlannedPerSecond
+	}
+	return 0
+}
+
+// A relocation that would even out the load.
+type ProposedRelocation struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Name of the queue.
+	QueueName string `protobuf:"bytes,1,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
+	// The account that owns it.
+	Account string `protobuf:"bytes,2,opt,name=account,proto3" json:"account,omitempty"`
+	// For RelocateQueueRequest.queue.
+	QueueArn string `protobuf:"bytes,3,opt,name=queue_arn,json=queueArn,proto3" json:"queue_arn,omitempty"`
+	// The tablet that it is on.
+	FromTabletId int32 `protobuf:"varint,4,opt,name=from_tablet_id,json=fromTabletId,proto3" json:"from_tablet_id,omitempty"`
+	// A shared tablet with less load.
+	ToTabletId int32 `protobuf:"varint,5,opt,name=to_tablet_id,json=toTabletId,proto3" json:"to_tablet_id,omitempty"`
+	// The messages that enter or leave the queue.
+	MessagesPerSecond int64 `protobuf:"varint,6,opt,name=messages_per_second,json=messagesPerSecond,proto3" json:"messages_per_second,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
+}
+
+func (x *ProposedRelocation) Reset() {
+	*x = ProposedRelocation{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProposedRelocation) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProposedRelocation) ProtoMessage() {}
+
+func (x *ProposedRelocation) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProposedRelocation.ProtoReflect.Descriptor instead.
+func (*ProposedRelocation) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *ProposedRelocation) GetQueueName() string {
+	if x != nil {
+		return x.QueueName
+	}
+	return ""
+}
+
+func (x *ProposedRelocation) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
+func (x *ProposedRelocation) GetQueueArn() string {
+	if x != nil {
+		return x.QueueArn
+	}
+	return ""
+}
+
+func (x *ProposedRelocation) GetFromTabletId() int32 {
+	if x != nil {
+		return x.FromTabletId
+	}
+	return 0
+}
+
+func (x *ProposedRelocation) GetToTabletId() int32 {
+	if x != nil {
+		return x.ToTabletId
+	}
+	return 0
+}
+
+func (x *ProposedRelocation) GetMessagesPerSecond() int64 {
+	if x != nil {
+		return x.MessagesPerSecond
+	}
+	return 0
+}
+
 var File_sluice_api_v1_placement_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_placement_proto_rawDesc = "" +
 	"\n" +
 	"\x1dsluice/api/v1/placement.proto\x12\rsluice.api.v1\"\x1a\n" +
-	"\x18DescribePlacementRequest\"\xcb\x03\n" +
+	"\x18DescribePlacementRequest\"\x86\x04\n" +
 	"\x19DescribePlacementResponse\x12\x1a\n" +
 	"\breplicas\x18\x01 \x01(\x05R\breplicas\x12\x1c\n" +
 	"\tbalancing\x18\x02 \x01(\bR\tbalancing\x12\x18\n" +
@@ -638,7 +1356,10 @@ const file_sluice_api_v1_placement_proto_rawDesc = "" +
 	"\x05moves\x18\x04 \x03(\v2\x1a.sluice.api.v1.ReplicaMoveR\x05moves\x12\x1a\n" +
 	"\bwarnings\x18\x05 \x03(\tR\bwarnings\x12I\n" +
 	"\x05zones\x18\x06 \x03(\v23.sluice.api.v1.DescribePlacementResponse.ZonesEntryR\x05zones\x12L\n" +
-	"\x06owners\x18\a \x03(\v24.sluice.api.v1.DescribePlacementResponse.OwnersEntryR\x06owners\x1a8\n" +
+	"\x06owners\x18\a \x03(\v24.sluice.api.v1.DescribePlacementResponse.OwnersEntryR\x06owners\x129\n" +
+	"\n" +
+	"relocation\x18\b \x01(\v2\x19.sluice.api.v1.RelocationR\n" +
+	"relocation\x1a8\n" +
 	"\n" +
 	"ZonesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
@@ -677,13 +1398,73 @@ const file_sluice_api_v1_placement_proto_rawDesc = "" +
 	"\ttablet_id\x18\x01 \x01(\x05R\btabletId\x12(\n" +
 	"\x10accept_data_loss\x18\x02 \x01(\bR\x0eacceptDataLoss\"/\n" +
 	"\x15AbandonTabletResponse\x12\x16\n" +
-	"\x06losses\x18\x01 \x03(\tR\x06losses2\xf6\x03\n" +
+	"\x06losses\x18\x01 \x03(\tR\x06losses\"\xb7\x02\n" +
+	"\n" +
+	"Relocation\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x03R\x06number\x12\x1d\n" +
+	"\n" +
+	"queue_name\x18\x02 \x01(\tR\tqueueName\x12\x18\n" +
+	"\aaccount\x18\x03 \x01(\tR\aaccount\x12$\n" +
+	"\x0efrom_tablet_id\x18\x04 \x01(\x05R\ffromTabletId\x12 \n" +
+	"\fto_tablet_id\x18\x05 \x01(\x05R\n" +
+	"toTabletId\x124\n" +
+	"\x05state\x18\x06 \x01(\x0e2\x1e.sluice.api.v1.RelocationStateR\x05state\x12\x16\n" +
+	"\x06detail\x18\a \x01(\tR\x06detail\x12!\n" +
+	"\fcopied_bytes\x18\b \x01(\x03R\vcopiedBytes\x12\x1f\n" +
+	"\vtotal_bytes\x18\t \x01(\x03R\n" +
+	"totalBytes\"\x8f\x01\n" +
+	"\x14RelocateQueueRequest\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\tR\x05queue\x12\x1e\n" +
+	"\tdedicated\x18\x02 \x01(\bH\x00R\tdedicated\x12\x18\n" +
+	"\x06shared\x18\x03 \x01(\bH\x00R\x06shared\x12\x1d\n" +
+	"\ttablet_id\x18\x04 \x01(\x05H\x00R\btabletIdB\b\n" +
+	"\x06target\"R\n" +
+	"\x15RelocateQueueResponse\x129\n" +
+	"\n" +
+	"relocation\x18\x01 \x01(\v2\x19.sluice.api.v1.RelocationR\n" +
+	"relocation\"/\n" +
+	"\x17CancelRelocationRequest\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\tR\x05queue\"U\n" +
+	"\x18CancelRelocationResponse\x129\n" +
+	"\n" +
+	"relocation\x18\x01 \x01(\v2\x19.sluice.api.v1.RelocationR\n" +
+	"relocation\"A\n" +
+	"\x16PlanRelocationsRequest\x12'\n" +
+	"\x0fmeasure_seconds\x18\x01 \x01(\x05R\x0emeasureSeconds\"\xab\x01\n" +
+	"\x17PlanRelocationsResponse\x123\n" +
+	"\atablets\x18\x01 \x03(\v2\x19.sluice.api.v1.TabletLoadR\atablets\x12C\n" +
+	"\vrelocations\x18\x02 \x03(\v2!.sluice.api.v1.ProposedRelocationR\vrelocations\x12\x16\n" +
+	"\x06advice\x18\x03 \x03(\tR\x06advice\"\xcf\x01\n" +
+	"\n" +
+	"TabletLoad\x12\x1b\n" +
+	"\ttablet_id\x18\x01 \x01(\x05R\btabletId\x12\x1c\n" +
+	"\tdedicated\x18\x02 \x01(\bR\tdedicated\x12.\n" +
+	"\x13messages_per_second\x18\x03 \x01(\x03R\x11messagesPerSecond\x12(\n" +
+	"\x10fixed_per_second\x18\x04 \x01(\x03R\x0efixedPerSecond\x12,\n" +
+	"\x12planned_per_second\x18\x05 \x01(\x03R\x10plannedPerSecond\"\xe2\x01\n" +
+	"\x12ProposedRelocation\x12\x1d\n" +
+	"\n" +
+	"queue_name\x18\x01 \x01(\tR\tqueueName\x12\x18\n" +
+	"\aaccount\x18\x02 \x01(\tR\aaccount\x12\x1b\n" +
+	"\tqueue_arn\x18\x03 \x01(\tR\bqueueArn\x12$\n" +
+	"\x0efrom_tablet_id\x18\x04 \x01(\x05R\ffromTabletId\x12 \n" +
+	"\fto_tablet_id\x18\x05 \x01(\x05R\n" +
+	"toTabletId\x12.\n" +
+	"\x13messages_per_second\x18\x06 \x01(\x03R\x11messagesPerSecond*\x91\x01\n" +
+	"\x0fRelocationState\x12 \n" +
+	"\x1cRELOCATION_STATE_UNSPECIFIED\x10\x00\x12\x1c\n" +
+	"\x18RELOCATION_STATE_RUNNING\x10\x01\x12\x1e\n" +
+	"\x1aRELOCATION_STATE_COMPLETED\x10\x02\x12\x1e\n" +
+	"\x1aRELOCATION_STATE_CANCELLED\x10\x032\x99\x06\n" +
 	"\x10PlacementService\x12f\n" +
 	"\x11DescribePlacement\x12'.sluice.api.v1.DescribePlacementRequest\x1a(.sluice.api.v1.DescribePlacementResponse\x12`\n" +
 	"\x0fUpdatePlacement\x12%.sluice.api.v1.UpdatePlacementRequest\x1a&.sluice.api.v1.UpdatePlacementResponse\x12T\n" +
 	"\vMoveReplica\x12!.sluice.api.v1.MoveReplicaRequest\x1a\".sluice.api.v1.MoveReplicaResponse\x12f\n" +
 	"\x11CancelReplicaMove\x12'.sluice.api.v1.CancelReplicaMoveRequest\x1a(.sluice.api.v1.CancelReplicaMoveResponse\x12Z\n" +
-	"\rAbandonTablet\x12#.sluice.api.v1.AbandonTabletRequest\x1a$.sluice.api.v1.AbandonTabletResponseB<\n" +
+	"\rAbandonTablet\x12#.sluice.api.v1.AbandonTabletRequest\x1a$.sluice.api.v1.AbandonTabletResponse\x12Z\n" +
+	"\rRelocateQueue\x12#.sluice.api.v1.RelocateQueueRequest\x1a$.sluice.api.v1.RelocateQueueResponse\x12c\n" +
+	"\x10CancelRelocation\x12&.sluice.api.v1.CancelRelocationRequest\x1a'.sluice.api.v1.CancelRelocationResponse\x12`\n" +
+	"\x0fPlanRelocations\x12%.sluice.api.v1.PlanRelocationsRequest\x1a&.sluice.api.v1.PlanRelocationsResponseB<\n" +
 	"\x10io.sluice.api.v1B\x0ePlacementProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -698,41 +1479,64 @@ func file_sluice_api_v1_placement_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_placement_proto_rawDescData
 }
 
-var file_sluice_api_v1_placement_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_sluice_api_v1_placement_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
+var file_sluice_api_v1_placement_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_sluice_api_v1_placement_proto_goTypes = []any{
-	(*DescribePlacementRequest)(nil),  // 0: sluice.api.v1.DescribePlacementRequest
-	(*DescribePlacementResponse)(nil), // 1: sluice.api.v1.DescribePlacementResponse
-	(*ReplicaMove)(nil),               // 2: sluice.api.v1.ReplicaMove
-	(*UpdatePlacementRequest)(nil),    // 3: sluice.api.v1.UpdatePlacementRequest
-	(*UpdatePlacementResponse)(nil),   // 4: sluice.api.v1.UpdatePlacementResponse
-	(*MoveReplicaRequest)(nil),        // 5: sluice.api.v1.MoveReplicaRequest
-	(*MoveReplicaResponse)(nil),       // 6: sluice.api.v1.MoveReplicaResponse
-	(*CancelReplicaMoveRequest)(nil),  // 7: sluice.api.v1.CancelReplicaMoveRequest
-	(*CancelReplicaMoveResponse)(nil), // 8: sluice.api.v1.CancelReplicaMoveResponse
-	(*AbandonTabletRequest)(nil),      // 9: sluice.api.v1.AbandonTabletRequest
-	(*AbandonTabletResponse)(nil),     // 10: sluice.api.v1.AbandonTabletResponse
-	nil,                               // 11: sluice.api.v1.DescribePlacementResponse.ZonesEntry
-	nil,                               // 12: sluice.api.v1.DescribePlacementResponse.OwnersEntry
+	(RelocationState)(0),              // 0: sluice.api.v1.RelocationState
+	(*DescribePlacementRequest)(nil),  // 1: sluice.api.v1.DescribePlacementRequest
+	(*DescribePlacementResponse)(nil), // 2: sluice.api.v1.DescribePlacementResponse
+	(*ReplicaMove)(nil),               // 3: sluice.api.v1.ReplicaMove
+	(*UpdatePlacementRequest)(nil),    // 4: sluice.api.v1.UpdatePlacementRequest
+	(*UpdatePlacementResponse)(nil),   // 5: sluice.api.v1.UpdatePlacementResponse
+	(*MoveReplicaRequest)(nil),        // 6: sluice.api.v1.MoveReplicaRequest
+	(*MoveReplicaResponse)(nil),       // 7: sluice.api.v1.MoveReplicaResponse
+	(*CancelReplicaMoveRequest)(nil),  // 8: sluice.api.v1.CancelReplicaMoveRequest
+	(*CancelReplicaMoveResponse)(nil), // 9: sluice.api.v1.CancelReplicaMoveResponse
+	(*AbandonTabletRequest)(nil),      // 10: sluice.api.v1.AbandonTabletRequest
+	(*AbandonTabletResponse)(nil),     // 11: sluice.api.v1.AbandonTabletResponse
+	(*Relocation)(nil),                // 12: sluice.api.v1.Relocation
+	(*RelocateQueueRequest)(nil),      // 13: sluice.api.v1.RelocateQueueRequest
+	(*RelocateQueueResponse)(nil),     // 14: sluice.api.v1.RelocateQueueResponse
+	(*CancelRelocationRequest)(nil),   // 15: sluice.api.v1.CancelRelocationRequest
+	(*CancelRelocationResponse)(nil),  // 16: sluice.api.v1.CancelRelocationResponse
+	(*PlanRelocationsRequest)(nil),    // 17: sluice.api.v1.PlanRelocationsRequest
+	(*PlanRelocationsResponse)(nil),   // 18: sluice.api.v1.PlanRelocationsResponse
+	(*TabletLoad)(nil),                // 19: sluice.api.v1.TabletLoad
+	(*ProposedRelocation)(nil),        // 20: sluice.api.v1.ProposedRelocation
+	nil,                               // 21: sluice.api.v1.DescribePlacementResponse.ZonesEntry
+	nil,                               // 22: sluice.api.v1.DescribePlacementResponse.OwnersEntry
 }
 var file_sluice_api_v1_placement_proto_depIdxs = []int32{
-	2,  // 0: sluice.api.v1.DescribePlacementResponse.moves:type_name -> sluice.api.v1.ReplicaMove
-	11, // 1: sluice.api.v1.DescribePlacementResponse.zones:type_name -> sluice.api.v1.DescribePlacementResponse.ZonesEntry
-	12, // 2: sluice.api.v1.DescribePlacementResponse.owners:type_name -> sluice.api.v1.DescribePlacementResponse.OwnersEntry
-	0,  // 3: sluice.api.v1.PlacementService.DescribePlacement:input_type -> sluice.api.v1.DescribePlacementRequest
-	3,  // 4: sluice.api.v1.PlacementService.UpdatePlacement:input_type -> sluice.api.v1.UpdatePlacementRequest
-	5,  // 5: sluice.api.v1.PlacementService.MoveReplica:input_type -> sluice.api.v1.MoveReplicaRequest
-	7,  // 6: sluice.api.v1.PlacementService.CancelReplicaMove:input_type -> sluice.api.v1.CancelReplicaMoveRequest
-	9,  // 7: sluice.api.v1.PlacementService.AbandonTablet:input_type -> sluice.api.v1.AbandonTabletRequest
-	1,  // 8: sluice.api.v1.PlacementService.DescribePlacement:output_type -> sluice.api.v1.DescribePlacementResponse
-	4,  // 9: sluice.api.v1.PlacementService.UpdatePlacement:output_type -> sluice.api.v1.UpdatePlacementResponse
-	6,  // 10: sluice.api.v1.PlacementService.MoveReplica:output_type -> sluice.api.v1.MoveReplicaResponse
-	8,  // 11: sluice.api.v1.PlacementService.CancelReplicaMove:output_type -> sluice.api.v1.CancelReplicaMoveResponse
-	10, // 12: sluice.api.v1.PlacementService.AbandonTablet:output_type -> sluice.api.v1.AbandonTabletResponse
-	8,  // [8:13] is the sub-list for method output_type
-	3,  // [3:8] is the sub-list for method input_type
-	3,  // [3:3] is the sub-list for extension type_name
-	3,  // [3:3] is the sub-list for extension extendee
-	0,  // [0:3] is the sub-list for field type_name
+	3,  // 0: sluice.api.v1.DescribePlacementResponse.moves:type_name -> sluice.api.v1.ReplicaMove
+	21, // 1: sluice.api.v1.DescribePlacementResponse.zones:type_name -> sluice.api.v1.DescribePlacementResponse.ZonesEntry
+	22, // 2: sluice.api.v1.DescribePlacementResponse.owners:type_name -> sluice.api.v1.DescribePlacementResponse.OwnersEntry
+	12, // 3: sluice.api.v1.DescribePlacementResponse.relocation:type_name -> sluice.api.v1.Relocation
+	0,  // 4: sluice.api.v1.Relocation.state:type_name -> sluice.api.v1.RelocationState
+	12, // 5: sluice.api.v1.RelocateQueueResponse.relocation:type_name -> sluice.api.v1.Relocation
+	12, // 6: sluice.api.v1.CancelRelocationResponse.relocation:type_name -> sluice.api.v1.Relocation
+	19, // 7: sluice.api.v1.PlanRelocationsResponse.tablets:type_name -> sluice.api.v1.TabletLoad
+	20, // 8: sluice.api.v1.PlanRelocationsResponse.relocations:type_name -> sluice.api.v1.ProposedRelocation
+	1,  // 9: sluice.api.v1.PlacementService.DescribePlacement:input_type -> sluice.api.v1.DescribePlacementRequest
+	4,  // 10: sluice.api.v1.PlacementService.UpdatePlacement:input_type -> sluice.api.v1.UpdatePlacementRequest
+	6,  // 11: sluice.api.v1.PlacementService.MoveReplica:input_type -> sluice.api.v1.MoveReplicaRequest
+	8,  // 12: sluice.api.v1.PlacementService.CancelReplicaMove:input_type -> sluice.api.v1.CancelReplicaMoveRequest
+	10, // 13: sluice.api.v1.PlacementService.AbandonTablet:input_type -> sluice.api.v1.AbandonTabletRequest
+	13, // 14: sluice.api.v1.PlacementService.RelocateQueue:input_type -> sluice.api.v1.RelocateQueueRequest
+	15, // 15: sluice.api.v1.PlacementService.CancelRelocation:input_type -> sluice.api.v1.CancelRelocationRequest
+	17, // 16: sluice.api.v1.PlacementService.PlanRelocations:input_type -> sluice.api.v1.PlanRelocationsRequest
+	2,  // 17: sluice.api.v1.PlacementService.DescribePlacement:output_type -> sluice.api.v1.DescribePlacementResponse
+	5,  // 18: sluice.api.v1.PlacementService.UpdatePlacement:output_type -> sluice.api.v1.UpdatePlacementResponse
+	7,  // 19: sluice.api.v1.PlacementService.MoveReplica:output_type -> sluice.api.v1.MoveReplicaResponse
+	9,  // 20: sluice.api.v1.PlacementService.CancelReplicaMove:output_type -> sluice.api.v1.CancelReplicaMoveResponse
+	11, // 21: sluice.api.v1.PlacementService.AbandonTablet:output_type -> sluice.api.v1.AbandonTabletResponse
+	14, // 22: sluice.api.v1.PlacementService.RelocateQueue:output_type -> sluice.api.v1.RelocateQueueResponse
+	16, // 23: sluice.api.v1.PlacementService.CancelRelocation:output_type -> sluice.api.v1.CancelRelocationResponse
+	18, // 24: sluice.api.v1.PlacementService.PlanRelocations:output_type -> sluice.api.v1.PlanRelocationsResponse
+	17, // [17:25] is the sub-list for method output_type
+	9,  // [9:17] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_placement_proto_init() }
@@ -741,18 +1545,24 @@ func file_sluice_api_v1_placement_proto_init() {
 		return
 	}
 	file_sluice_api_v1_placement_proto_msgTypes[3].OneofWrappers = []any{}
+	file_sluice_api_v1_placement_proto_msgTypes[12].OneofWrappers = []any{
+		(*RelocateQueueRequest_Dedicated)(nil),
+		(*RelocateQueueRequest_Shared)(nil),
+		(*RelocateQueueRequest_TabletId)(nil),
+	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_placement_proto_rawDesc), len(file_sluice_api_v1_placement_proto_rawDesc)),
-			NumEnums:      0,
-			NumMessages:   13,
+			NumEnums:      1,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
 		GoTypes:           file_sluice_api_v1_placement_proto_goTypes,
 		DependencyIndexes: file_sluice_api_v1_placement_proto_depIdxs,
+		EnumInfos:         file_sluice_api_v1_placement_proto_enumTypes,
 		MessageInfos:      file_sluice_api_v1_placement_proto_msgTypes,
 	}.Build()
 	File_sluice_api_v1_placement_proto = out.File

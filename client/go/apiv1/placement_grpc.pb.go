@@ -23,6 +23,9 @@ const (
 	PlacementService_MoveReplica_FullMethodName       = "/sluice.api.v1.PlacementService/MoveReplica"
 	PlacementService_CancelReplicaMove_FullMethodName = "/sluice.api.v1.PlacementService/CancelReplicaMove"
 	PlacementService_AbandonTablet_FullMethodName     = "/sluice.api.v1.PlacementService/AbandonTablet"
+	PlacementService_RelocateQueue_FullMethodName     = "/sluice.api.v1.PlacementService/RelocateQueue"
+	PlacementService_CancelRelocation_FullMethodName  = "/sluice.api.v1.PlacementService/CancelRelocation"
+	PlacementService_PlanRelocations_FullMethodName   = "/sluice.api.v1.PlacementService/PlanRelocations"
 )
 
 // PlacementServiceClient is the client API for PlacementService service.
@@ -41,6 +44,13 @@ type PlacementServiceClient interface {
 	CancelReplicaMove(ctx context.Context, in *CancelReplicaMoveRequest, opts ...grpc.CallOption) (*CancelReplicaMoveResponse, error)
 	// Tells what a tablet held that has lost its majority. If asked to, deletes that and begins the tablet again.
 	AbandonTablet(ctx context.Context, in *AbandonTabletRequest, opts ...grpc.CallOption) (*AbandonTabletResponse, error)
+	// Begins to take a queue to another tablet, while it runs. DescribePlacement shows the progress. One queue relocates
+	// at a time. Succeeds without a change if the queue is there already, or is on its way there.
+	RelocateQueue(ctx context.Context, in *RelocateQueueRequest, opts ...grpc.CallOption) (*RelocateQueueResponse, error)
+	// Asks to end the relocation of a queue, so that it stays where it is. A relocation in its last step still succeeds.
+	CancelRelocation(ctx context.Context, in *CancelRelocationRequest, opts ...grpc.CallOption) (*CancelRelocationResponse, error)
+	// Measures the load for some seconds, and proposes relocations that would even it out. Changes nothing.
+	PlanRelocations(ctx context.Context, in *PlanRelocationsRequest, opts ...grpc.CallOption) (*PlanRelocationsResponse, error)
 }
 
 type placementServiceClient struct {
@@ -101,6 +111,36 @@ func (c *placementServiceClient) AbandonTablet(ctx context.Context, in *AbandonT
 	return out, nil
 }
 
+func (c *placementServiceClient) RelocateQueue(ctx context.Context, in *RelocateQueueRequest, opts ...grpc.CallOption) (*RelocateQueueResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(RelocateQueueResponse)
+	err := c.cc.Invoke(ctx, PlacementService_RelocateQueue_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *placementServiceClient) CancelRelocation(ctx context.Context, in *CancelRelocationRequest, opts ...grpc.CallOption) (*CancelRelocationResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(CancelRelocationResponse)
+	err := c.cc.Invoke(ctx, PlacementService_CancelRelocation_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *placementServiceClient) PlanRelocations(ctx context.Context, in *PlanRelocationsRequest, opts ...grpc.CallOption) (*PlanRelocationsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PlanRelocationsResponse)
+	err := c.cc.Invoke(ctx, PlacementService_PlanRelocations_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // PlacementServiceServer is the server API for PlacementService service.
 // All implementations must embed UnimplementedPlacementServiceServer
 // for forward compatibility.
@@ -117,6 +157,13 @@ type PlacementServiceServer interface {
 	CancelReplicaMove(context.Context, *CancelReplicaMoveRequest) (*CancelReplicaMoveResponse, error)
 	// Tells what a tablet held that has lost its majority. If asked to, deletes that and begins the tablet again.
 	AbandonTablet(context.Context, *AbandonTabletRequest) (*AbandonTabletResponse, error)
+	// Begins to take a queue to another tablet, while it runs. DescribePlacement shows the progress. One queue relocates
+	// at a time. Succeeds without a change if the queue is there already, or is on its way there.
+	RelocateQueue(context.Context, *RelocateQueueRequest) (*RelocateQueueResponse, error)
+	// Asks to end the relocation of a queue, so that it stays where it is. A relocation in its last step still succeeds.
+	CancelRelocation(context.Context, *CancelRelocationRequest) (*CancelRelocationResponse, error)
+	// Measures the load for some seconds, and proposes relocations that would even it out. Changes nothing.
+	PlanRelocations(context.Context, *PlanRelocationsRequest) (*PlanRelocationsResponse, error)
 	mustEmbedUnimplementedPlacementServiceServer()
 }
 
@@ -141,6 +188,15 @@ func (UnimplementedPlacementServiceServer) CancelReplicaMove(context.Context, *C
 }
 func (UnimplementedPlacementServiceServer) AbandonTablet(context.Context, *AbandonTabletRequest) (*AbandonTabletResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method AbandonTablet not implemented")
+}
+func (UnimplementedPlacementServiceServer) RelocateQueue(context.Context, *RelocateQueueRequest) (*RelocateQueueResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method RelocateQueue not implemented")
+}
+func (UnimplementedPlacementServiceServer) CancelRelocation(context.Context, *CancelRelocationRequest) (*CancelRelocationResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method CancelRelocation not implemented")
+}
+func (UnimplementedPlacementServiceServer) PlanRelocations(context.Context, *PlanRelocationsRequest) (*PlanRelocationsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method PlanRelocations not implemented")
 }
 func (UnimplementedPlacementServiceServer) mustEmbedUnimplementedPlacementServiceServer() {}
 func (UnimplementedPlacementServiceServer) testEmbeddedByValue()                          {}
@@ -253,6 +309,60 @@ func _PlacementService_AbandonTablet_Handler(srv interface{}, ctx context.Contex
 	return interceptor(ctx, in, info, handler)
 }
 
+func _PlacementService_RelocateQueue_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RelocateQueueRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PlacementServiceServer).RelocateQueue(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: PlacementService_RelocateQueue_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PlacementServiceServer).RelocateQueue(ctx, req.(*RelocateQueueRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _PlacementService_CancelRelocation_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(CancelRelocationRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PlacementServiceServer).CancelRelocation(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: PlacementService_CancelRelocation_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PlacementServiceServer).CancelRelocation(ctx, req.(*CancelRelocationRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _PlacementService_PlanRelocations_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PlanRelocationsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PlacementServiceServer).PlanRelocations(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: PlacementService_PlanRelocations_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PlacementServiceServer).PlanRelocations(ctx, req.(*PlanRelocationsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // PlacementService_ServiceDesc is the grpc.ServiceDesc for PlacementService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -279,6 +389,18 @@ var PlacementService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "AbandonTablet",
 			Handler:    _PlacementService_AbandonTablet_Handler,
+		},
+		{
+			MethodName: "RelocateQueue",
+			Handler:    _PlacementService_RelocateQueue_Handler,
+		},
+		{
+			MethodName: "CancelRelocation",
+			Handler:    _PlacementService_CancelRelocation_Handler,
+		},
+		{
+			MethodName: "PlanRelocations",
+			Handler:    _PlacementService_PlanRelocations_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},

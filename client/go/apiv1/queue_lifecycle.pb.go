@@ -460,8 +460,10 @@ type GetQueueAttributesRequest struct {
 	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
 	// AWS names, or `All`.
 	AttributeNames []string `protobuf:"bytes,2,rep,name=attribute_names,json=attributeNames,proto3" json:"attribute_names,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Not in AWS: also asks for the queue's tablet.
+	WithPlacement bool `protobuf:"varint,3,opt,name=with_placement,json=withPlacement,proto3" json:"with_placement,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *GetQueueAttributesRequest) Reset() {
@@ -508,11 +510,20 @@ func (x *GetQueueAttributesRequest) GetAttributeNames() []string {
 	return nil
 }
 
+func (x *GetQueueAttributesRequest) GetWithPlacement() bool {
+	if x != nil {
+		return x.WithPlacement
+	}
+	return false
+}
+
 // Attributes by AWS name.
 type GetQueueAttributesResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Those of the requested attributes that the queue has.
-	Attributes    map[string]string `protobuf:"bytes,1,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Attributes map[string]string `protobuf:"bytes,1,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Only if asked for. Absent if the catalog does not answer within two seconds.
+	Placement     *QueuePlacement `protobuf:"bytes,2,opt,name=placement,proto3" json:"placement,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -554,6 +565,68 @@ func (x *GetQueueAttributesResponse) GetAttributes() map[string]string {
 	return nil
 }
 
+func (x *GetQueueAttributesResponse) GetPlacement() *QueuePlacement {
+	if x != nil {
+		return x.Placement
+	}
+	return nil
+}
+
+// Where a queue is. PlacementService.RelocateQueue changes that.
+type QueuePlacement struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its tablet. During a relocation, the one that it leaves.
+	TabletId int32 `protobuf:"varint,1,opt,name=tablet_id,json=tabletId,proto3" json:"tablet_id,omitempty"`
+	// Whether it has that tablet to itself.
+	Dedicated     bool `protobuf:"varint,2,opt,name=dedicated,proto3" json:"dedicated,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *QueuePlacement) Reset() {
+	*x = QueuePlacement{}
+	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *QueuePlacement) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*QueuePlacement) ProtoMessage() {}
+
+func (x *QueuePlacement) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use QueuePlacement.ProtoReflect.Descriptor instead.
+func (*QueuePlacement) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_lifecycle_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *QueuePlacement) GetTabletId() int32 {
+	if x != nil {
+		return x.TabletId
+	}
+	return 0
+}
+
+func (x *QueuePlacement) GetDedicated() bool {
+	if x != nil {
+		return x.Dedicated
+	}
+	return false
+}
+
 // Changes attributes of a queue.
 type SetQueueAttributesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -569,7 +642,7 @@ type SetQueueAttributesRequest struct {
 
 func (x *SetQueueAttributesRequest) Reset() {
 	*x = SetQueueAttributesRequest{}
-	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[10]
+	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -581,7 +654,7 @@ func (x *SetQueueAttributesRequest) String() string {
 func (*SetQueueAttributesRequest) ProtoMessage() {}
 
 func (x *SetQueueAttributesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[10]
+	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -594,7 +667,7 @@ func (x *SetQueueAttributesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetQueueAttributesRequest.ProtoReflect.Descriptor instead.
 func (*SetQueueAttributesRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_lifecycle_proto_rawDescGZIP(), []int{10}
+	return file_sluice_api_v1_queue_lifecycle_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *SetQueueAttributesRequest) GetQueueUrl() string {
@@ -627,7 +700,7 @@ type SetQueueAttributesResponse struct {
 
 func (x *SetQueueAttributesResponse) Reset() {
 	*x = SetQueueAttributesResponse{}
-	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[11]
+	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -639,7 +712,7 @@ func (x *SetQueueAttributesResponse) String() string {
 func (*SetQueueAttributesResponse) ProtoMessage() {}
 
 func (x *SetQueueAttributesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[11]
+	mi := &file_sluice_api_v1_queue_lifecycle_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -652,7 +725,7 @@ func (x *SetQueueAttributesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetQueueAttributesResponse.ProtoReflect.Descriptor instead.
 func (*SetQueueAttributesResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_lifecycle_proto_rawDescGZIP(), []int{11}
+	return file_sluice_api_v1_queue_lifecycle_proto_rawDescGZIP(), []int{12}
 }
 
 var File_sluice_api_v1_queue_lifecycle_proto protoreflect.FileDescriptor
@@ -699,17 +772,22 @@ const file_sluice_api_v1_queue_lifecycle_proto_rawDesc = "" +
 	"\n" +
 	"queue_urls\x18\x01 \x03(\tR\tqueueUrls\x12\x1d\n" +
 	"\n" +
-	"next_token\x18\x02 \x01(\tR\tnextToken\"a\n" +
+	"next_token\x18\x02 \x01(\tR\tnextToken\"\x88\x01\n" +
 	"\x19GetQueueAttributesRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12'\n" +
-	"\x0fattribute_names\x18\x02 \x03(\tR\x0eattributeNames\"\xb6\x01\n" +
+	"\x0fattribute_names\x18\x02 \x03(\tR\x0eattributeNames\x12%\n" +
+	"\x0ewith_placement\x18\x03 \x01(\bR\rwithPlacement\"\xf3\x01\n" +
 	"\x1aGetQueueAttributesResponse\x12Y\n" +
 	"\n" +
 	"attributes\x18\x01 \x03(\v29.sluice.api.v1.GetQueueAttributesResponse.AttributesEntryR\n" +
-	"attributes\x1a=\n" +
+	"attributes\x12;\n" +
+	"\tplacement\x18\x02 \x01(\v2\x1d.sluice.api.v1.QueuePlacementR\tplacement\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf0\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"K\n" +
+	"\x0eQueuePlacement\x12\x1b\n" +
+	"\ttablet_id\x18\x01 \x01(\x05R\btabletId\x12\x1c\n" +
+	"\tdedicated\x18\x02 \x01(\bR\tdedicated\"\xf0\x01\n" +
 	"\x19SetQueueAttributesRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12X\n" +
 	"\n" +
@@ -735,7 +813,7 @@ func file_sluice_api_v1_queue_lifecycle_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_queue_lifecycle_proto_rawDescData
 }
 
-var file_sluice_api_v1_queue_lifecycle_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_sluice_api_v1_queue_lifecycle_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_sluice_api_v1_queue_lifecycle_proto_goTypes = []any{
 	(*CreateQueueRequest)(nil),         // 0: sluice.api.v1.CreateQueueRequest
 	(*CreateQueueResponse)(nil),        // 1: sluice.api.v1.CreateQueueResponse
@@ -747,23 +825,25 @@ var file_sluice_api_v1_queue_lifecycle_proto_goTypes = []any{
 	(*ListQueuesResponse)(nil),         // 7: sluice.api.v1.ListQueuesResponse
 	(*GetQueueAttributesRequest)(nil),  // 8: sluice.api.v1.GetQueueAttributesRequest
 	(*GetQueueAttributesResponse)(nil), // 9: sluice.api.v1.GetQueueAttributesResponse
-	(*SetQueueAttributesRequest)(nil),  // 10: sluice.api.v1.SetQueueAttributesRequest
-	(*SetQueueAttributesResponse)(nil), // 11: sluice.api.v1.SetQueueAttributesResponse
-	nil,                                // 12: sluice.api.v1.CreateQueueRequest.AttributesEntry
-	nil,                                // 13: sluice.api.v1.CreateQueueRequest.TagsEntry
-	nil,                                // 14: sluice.api.v1.GetQueueAttributesResponse.AttributesEntry
-	nil,                                // 15: sluice.api.v1.SetQueueAttributesRequest.AttributesEntry
+	(*QueuePlacement)(nil),             // 10: sluice.api.v1.QueuePlacement
+	(*SetQueueAttributesRequest)(nil),  // 11: sluice.api.v1.SetQueueAttributesRequest
+	(*SetQueueAttributesResponse)(nil), // 12: sluice.api.v1.SetQueueAttributesResponse
+	nil,                                // 13: sluice.api.v1.CreateQueueRequest.AttributesEntry
+	nil,                                // 14: sluice.api.v1.CreateQueueRequest.TagsEntry
+	nil,                                // 15: sluice.api.v1.GetQueueAttributesResponse.AttributesEntry
+	nil,                                // 16: sluice.api.v1.SetQueueAttributesRequest.AttributesEntry
 }
 var file_sluice_api_v1_queue_lifecycle_proto_depIdxs = []int32{
-	12, // 0: sluice.api.v1.CreateQueueRequest.attributes:type_name -> sluice.api.v1.CreateQueueRequest.AttributesEntry
-	13, // 1: sluice.api.v1.CreateQueueRequest.tags:type_name -> sluice.api.v1.CreateQueueRequest.TagsEntry
-	14, // 2: sluice.api.v1.GetQueueAttributesResponse.attributes:type_name -> sluice.api.v1.GetQueueAttributesResponse.AttributesEntry
-	15, // 3: sluice.api.v1.SetQueueAttributesRequest.attributes:type_name -> sluice.api.v1.SetQueueAttributesRequest.AttributesEntry
-	4,  // [4:4] is the sub-list for method output_type
-	4,  // [4:4] is the sub-list for method input_type
-	4,  // [4:4] is the sub-list for extension type_name
-	4,  // [4:4] is the sub-list for extension extendee
-	0,  // [0:4] is the sub-list for field type_name
+	13, // 0: sluice.api.v1.CreateQueueRequest.attributes:type_name -> sluice.api.v1.CreateQueueRequest.AttributesEntry
+	14, // 1: sluice.api.v1.CreateQueueRequest.tags:type_name -> sluice.api.v1.CreateQueueRequest.TagsEntry
+	15, // 2: sluice.api.v1.GetQueueAttributesResponse.attributes:type_name -> sluice.api.v1.GetQueueAttributesResponse.AttributesEntry
+	10, // 3: sluice.api.v1.GetQueueAttributesResponse.placement:type_name -> sluice.api.v1.QueuePlacement
+	16, // 4: sluice.api.v1.SetQueueAttributesRequest.attributes:type_name -> sluice.api.v1.SetQueueAttributesRequest.AttributesEntry
+	5,  // [5:5] is the sub-list for method output_type
+	5,  // [5:5] is the sub-list for method input_type
+	5,  // [5:5] is the sub-list for extension type_name
+	5,  // [5:5] is the sub-list for extension extendee
+	0,  // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_queue_lifecycle_proto_init() }
@@ -778,7 +858,7 @@ func file_sluice_api_v1_queue_lifecycle_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_queue_lifecycle_proto_rawDesc), len(file_sluice_api_v1_queue_lifecycle_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   16,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

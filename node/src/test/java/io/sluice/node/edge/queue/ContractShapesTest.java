@@ -57,6 +57,7 @@ final class ContractShapesTest {
             "consumer_name",
             "stop_group_at_failure",
             "reason",
+            "with_placement",
             "priority");
 
     /** The same, in what any operation gives. */
@@ -69,6 +70,7 @@ final class ContractShapesTest {
             "scanned",
             "target_queues",
             "left_behind",
+            "placement",
             "max_entries");
 
     /**
