@@ -10,6 +10,7 @@ import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.api.call.ApiOperation;
 import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.api.resource.Names;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
@@ -119,7 +120,7 @@ final class QueueLifecycle {
      * Creates the queue on its tablet first and makes it visible in the catalog last, so that nobody finds a queue that
      * does not exist yet.
      */
-    private CompletableFuture<Reply> make(
+    private CompletableFuture<Void> make(
             ApiCall call, Plan plan, CatalogReply.Placed placed, Optional<QueueCommand.Redrive> redrive) {
         call.concerns(placed.tablet());
         CompletableFuture<Reply> made = create(call, plan, placed, plan.attributes(), redrive)
@@ -129,7 +130,9 @@ final class QueueLifecycle {
         CompletableFuture<Reply> visible = placed.active()
                 ? made
                 : made.thenCompose(reply -> isThere(reply) ? activate(call, plan, placed, reply) : made);
-        return visible.thenApply(reply -> QueueRouting.expect(Reply.class, reply, plan.name()));
+        return visible.thenApply(reply -> QueueRouting.expect(Reply.class, reply, plan.name()))
+                .thenCompose(done -> new QueuePlacements(routing)
+                        .refuseLateWish(call, LocatedResource.of(plan.name(), placed), plan.tags()));
     }
 
     /** Whether the tablet has the queue, possibly with other attributes from an interrupted call. */

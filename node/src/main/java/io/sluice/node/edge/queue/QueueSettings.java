@@ -81,21 +81,37 @@ final class QueueSettings {
 
     CompletableFuture<GetQueueAttributesResponse> get(ApiCall call, GetQueueAttributesRequest request) {
         return routing.locate(call, request.getQueueUrl()).thenCompose(locatedQueue -> {
-            List<String> asked = request.getAttributeNamesList();
-            ApiError error = unknown(asked);
-            if (error != null) {
-                return ApiFailure.future(error);
-            }
-            if (asked.isEmpty()) {
-                return CompletableFuture.completedFuture(GetQueueAttributesResponse.getDefaultInstance());
-            }
-            return routing.query(call, locatedQueue.tablet(), new QueueQuery.DescribeQueue(locatedQueue.id()))
-                    .thenApply(reply -> answer(
-                            call,
-                            asked,
-                            locatedQueue,
-                            QueueRouting.expect(QueueReply.QueueDescribed.class, reply, locatedQueue.name())));
+            var attributes = attributes(call, locatedQueue, request.getAttributeNamesList());
+            return request.getWithPlacement()
+                    ? attributes.thenCompose(response -> withPlacement(call, locatedQueue, response))
+                    : attributes;
         });
+    }
+
+    private CompletableFuture<GetQueueAttributesResponse> attributes(
+            ApiCall call, LocatedResource locatedQueue, List<String> asked) {
+        ApiError error = unknown(asked);
+        if (error != null) {
+            return ApiFailure.future(error);
+        }
+        if (asked.isEmpty()) {
+            return CompletableFuture.completedFuture(GetQueueAttributesResponse.getDefaultInstance());
+        }
+        return routing.query(call, locatedQueue.tablet(), new QueueQuery.DescribeQueue(locatedQueue.id()))
+                .thenApply(reply -> answer(
+                        call,
+                        asked,
+                        locatedQueue,
+                        QueueRouting.expect(QueueReply.QueueDescribed.class, reply, locatedQueue.name())));
+    }
+
+    private CompletableFuture<GetQueueAttributesResponse> withPlacement(
+            ApiCall call, LocatedResource locatedQueue, GetQueueAttributesResponse response) {
+        return new QueuePlacements(routing)
+                .describe(call, locatedQueue.name())
+                .thenApply(found -> found.map(placement ->
+                                response.toBuilder().setPlacement(placement).build())
+                        .orElse(response));
     }
 
     private static @Nullable ApiError unknown(List<String> asked) {

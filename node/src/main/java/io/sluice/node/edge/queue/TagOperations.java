@@ -38,8 +38,10 @@ final class TagOperations {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> QueueTags.given(request.getTagsMap(), queue.name())
                         .compose(tags -> ids.of(call, request.getRequestId(), ApiOperation.TAG_QUEUE, queue.name())
-                                .compose(id -> routing.execute(
-                                        call, queue, id.only(), new QueueCommand.Tag(queue.id(), tags))))
+                                .compose(id -> new QueuePlacements(routing)
+                                        .refuseLateWish(call, queue, tags)
+                                        .thenCompose(allowed -> routing.execute(
+                                                call, queue, id.only(), new QueueCommand.Tag(queue.id(), tags)))))
                         .thenApply(reply -> {
                             QueueRouting.expect(Reply.class, reply, queue.name());
                             return TagQueueResponse.getDefaultInstance();

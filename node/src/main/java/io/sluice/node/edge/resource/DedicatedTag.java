@@ -13,7 +13,7 @@ public final class DedicatedTag {
 
     /** The number of tablets that the tags ask for. Throws an error of the given shape for a bad value. */
     public static int tablets(Map<String, String> tags, int max, ErrorShape invalid) {
-        String value = tags.getOrDefault(KEY, "false").toLowerCase(Locale.ROOT);
+        String value = value(tags);
         int count = switch (value) {
             case "false" -> 0;
             case "true" -> 1;
@@ -24,5 +24,14 @@ public final class DedicatedTag {
                     invalid, "The tag " + KEY + " must be true, false, or a number of tablets up to " + max + ".");
         }
         return count;
+    }
+
+    /** Whether the tags ask for a tablet. A bad value, which a resource may get after its creation, does not. */
+    public static boolean isAsking(Map<String, String> tags) {
+        return value(tags).matches("true|0*[1-9]\\d*");
+    }
+
+    private static String value(Map<String, String> tags) {
+        return tags.getOrDefault(KEY, "false").toLowerCase(Locale.ROOT);
     }
 }
