@@ -64,7 +64,9 @@ public final class ServiceClient {
             case "ActivateEncryptionKey", "RetireEncryptionKey" -> CHANGE;
             case "CheckTier", "DetachTier", "AcceptTier", "ListTierHolds", "DeleteTierHold" -> LONG_WORK;
             case "ResumeAfterRestore" -> LONG_WORK;
-            case "CompareReplicas" -> calls.callTimeout();
+            case "RelocateQueue" -> LONG_WORK;
+            case "CancelRelocation" -> CHANGE;
+            case "CompareReplicas", "PlanRelocations" -> calls.callTimeout();
             default -> Duration.ZERO;
         };
     }

@@ -4,10 +4,12 @@ import io.sluice.api.v1.DescribePlacementResponse;
 import io.sluice.api.v1.PlacementServiceGrpc;
 import io.sluice.api.v1.ReplicaMove;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.cli.relocation.RelocationView;
 import io.sluice.client.cli.support.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,8 +36,13 @@ record PlacementView(DescribePlacementResponse status) {
         }
         new TreeMap<>(status.getOwnersMap())
                 .forEach((tablet, owner) -> lines.add("tablet " + tablet + " is dedicated: " + owner));
+        relocation().filter(RelocationView::isRunning).ifPresent(running -> lines.add(running.text()));
         lines.addAll(progress());
         return String.join("\n", lines);
+    }
+
+    private Optional<RelocationView> relocation() {
+        return status.hasRelocation() ? Optional.of(new RelocationView(status.getRelocation())) : Optional.empty();
     }
 
     /** A line for each move and each warning. */
@@ -64,6 +71,7 @@ record PlacementView(DescribePlacementResponse status) {
         object.put("warnings", status.getWarningsList());
         object.put("zones", status.getZonesMap());
         object.put("owners", status.getOwnersMap());
+        relocation().ifPresent(last -> object.put("relocation", last.object()));
         return object;
     }
 

@@ -1,6 +1,9 @@
 package io.sluice.client.cli.queue;
 
 import io.sluice.client.SluiceClient;
+import io.sluice.client.cli.relocation.DescribedQueue;
+import io.sluice.client.cli.relocation.RebalanceCommand;
+import io.sluice.client.cli.relocation.RelocateCommand;
 import io.sluice.client.cli.stream.PipeCommands;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
@@ -35,6 +38,8 @@ import picocli.CommandLine.Spec;
             QueueCommands.Delete.class,
             QueueCommands.Purge.class,
             QueueCommands.Sources.class,
+            RelocateCommand.class,
+            RebalanceCommand.class,
             DeliveryCommands.Pause.class,
             DeliveryCommands.Resume.class,
             DeliveryCommands.Limit.class,
@@ -102,7 +107,9 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                 description = "Attribute with its AWS name, such as VisibilityTimeout=60 or Policy=@FILE; repeatable.")
         private Map<String, String> attributes = new TreeMap<>();
 
-        @Option(names = "--dedicated", description = "Gives it a tablet of its own.")
+        @Option(
+                names = "--dedicated",
+                description = "Gives it a tablet of its own. For a queue that exists, use 'sluice queue relocate'.")
         private boolean dedicated;
 
         @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "A tag; repeatable.")
@@ -151,7 +158,7 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
     @Command(
             name = "describe",
             mixinStandardHelpOptions = true,
-            description = "Shows the attributes and counters of a queue.")
+            description = "Shows the attributes, the counters and the tablet of a queue.")
     static final class Describe implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -162,17 +169,26 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                Map<String, String> attributes =
-                        new TreeMap<>(client.queues().attributes(queue.nameOrUrl(), List.of("All")));
+                DescribedQueue found = DescribedQueue.read(client, queue.nameOrUrl());
                 cluster.warnIfUnreadable(client, "queue", queue.name());
-                out.print(
-                        () -> Fields.of("name", queue.name(), "attributes", attributes),
-                        () -> Output.table(
-                                List.of("ATTRIBUTE", "VALUE"),
-                                attributes.entrySet().stream()
-                                        .map(entry -> List.of(entry.getKey(), entry.getValue()))
-                                        .toList()));
+                out.print(() -> object(found), () -> text(found));
             });
+        }
+
+        private Map<String, Object> object(DescribedQueue found) {
+            Map<String, Object> object = Fields.of("name", queue.name(), "attributes", found.attributes());
+            found.placement()
+                    .ifPresent(on ->
+                            object.putAll(Fields.of("tablet_id", on.getTabletId(), "dedicated", on.getDedicated())));
+            return object;
+        }
+
+        private static String text(DescribedQueue found) {
+            return Output.pairs("ATTRIBUTE", found.attributes())
+                    + found.placement()
+                            .map(on -> "\n\non tablet " + on.getTabletId()
+                                    + (on.getDedicated() ? ", dedicated" : ", shared"))
+                            .orElse("");
         }
     }
 

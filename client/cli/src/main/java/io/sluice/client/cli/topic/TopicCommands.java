@@ -4,12 +4,15 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicInfo;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.ResourceList;
 import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 
 /** {@code sluice topic}. */
 @Command(
@@ -44,6 +48,7 @@ import picocli.CommandLine.Spec;
             TopicCommands.Configure.class,
             TopicCommands.Delete.class,
             TopicCommands.ListAll.class,
+            TopicCommands.Relocate.class,
             TagCommands.Tag.class,
             TagCommands.Untag.class,
             TagCommands.Tags.class
@@ -60,6 +65,22 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
     @Override
     public void run() {
         throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
+    }
+
+    /** Only tells why there is no such verb. */
+    @Command(name = "relocate", hidden = true)
+    static final class Relocate implements Runnable {
+        @Unmatched
+        @SuppressWarnings("unused") // so that picocli accepts any arguments
+        private List<String> arguments = new ArrayList<>();
+
+        @Override
+        public void run() {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "topics stay where they are; only queues relocate. A new topic gets a tablet of its own with"
+                            + " 'sluice topic create --dedicated'");
+        }
     }
 
     @Command(name = "create", mixinStandardHelpOptions = true, description = "Creates a topic and prints its ARN.")
