@@ -6,6 +6,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.SubscriptionInfo;
+import io.sluice.client.cli.relocation.DescribedQueue;
 import io.sluice.client.cli.stream.HandlerSettings;
 import io.sluice.client.cli.stream.LinkSettings;
 import io.sluice.client.cli.stream.StreamSettings;
@@ -84,7 +85,8 @@ record Export(SluiceClient client, Omissions omissions) {
     }
 
     private Map<String, Object> queue(String name, Set<String> queues, Map<String, String> limitsOfNew) {
-        Map<String, String> shown = ofQueue(client.queues().attributes(name, List.of("All")));
+        DescribedQueue found = DescribedQueue.read(client, name);
+        Map<String, String> shown = ofQueue(found.attributes());
         limitsOfNew.forEach((attribute, limit) -> {
             if (!limit.equals("0")) {
                 shown.putIfAbsent(attribute, "0"); // or the file's quota would give the queue a limit
@@ -92,13 +94,17 @@ record Export(SluiceClient client, Omissions omissions) {
         });
         omissions.ofQueue(name);
         nameDeadLetterQueue("queue " + name, shown, queues);
-        return Fields.of(
+        Map<String, String> tags = new TreeMap<>(client.queues().tags(name));
+        Map<String, Object> queue = new LinkedHashMap<>();
+        found.placement().ifPresent(placement -> Dedication.export(placement, tags, queue));
+        queue.putAll(Fields.of(
                 "attributes",
                 settings(shown),
                 "tags",
-                new TreeMap<>(client.queues().tags(name)),
+                tags,
                 "pipes",
-                pipes("queue", name, pipesOfQueue(name), queues));
+                pipes("queue", name, pipesOfQueue(name), queues)));
+        return queue;
     }
 
     /** A file with a dead-letter queue that does not exist would be refused. */

@@ -1,13 +1,17 @@
 package io.sluice.client.cli.apply;
 
+import com.google.common.base.Suppliers;
 import io.sluice.client.QueueClient;
+import io.sluice.client.cli.relocation.DescribedQueue;
 import io.sluice.client.cli.support.QueueLimits;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Plans the section {@code queues}. */
-record QueuePlanner(Plan plan, QueueClient queues) {
+record QueuePlanner(Plan plan, QueueClient queues, Dedication dedication) {
     /** Attributes are changed when all queues exist, so that a dead-letter queue may stand anywhere. */
     void addAll(YamlValue section) {
         List<Runnable> changes = section.members().stream().map(this::add).toList();
@@ -15,10 +19,13 @@ record QueuePlanner(Plan plan, QueueClient queues) {
     }
 
     private Runnable add(YamlValue queue) {
-        queue.allowOnly("attributes", "tags", "pipes");
+        queue.allowOnly("attributes", "tags", "pipes", Dedication.KEY);
         String name = queue.name();
         Map<String, String> tags = plan.tags(queue, "queue");
-        Map<String, String> current = plan.queues().exists(name) ? current(name) : Map.of();
+        Optional<DescribedQueue> existing =
+                plan.queues().exists(name) ? Optional.of(DescribedQueue.read(plan.client(), name)) : Optional.empty();
+        Map<String, String> current =
+                existing.map(found -> current(name, found)).orElse(Map.of());
         Attributes attributes = new Attributes(
                 plan,
                 queue,
@@ -32,19 +39,26 @@ record QueuePlanner(Plan plan, QueueClient queues) {
                                 policy.path(JsonText.REDRIVE_TARGET).asText().endsWith(".fifo")
                                         == name.endsWith(".fifo"),
                                 "a queue and its dead-letter queue are both FIFO or both standard"));
-        if (plan.queues().exists(name)) {
-            plan.addTags(queue, "queue", () -> queues.tags(name), missing -> queues.tag(name, missing));
+        if (existing.isPresent()) {
+            Supplier<Map<String, String>> stored = Suppliers.memoize(() -> queues.tags(name));
+            dedication.ofExisting(
+                    queue,
+                    existing.get().placement(),
+                    tags,
+                    stored,
+                    () -> plan.addTags(queue, "queue", stored, missing -> queues.tag(name, missing)));
             plan.warnOfUnnamed(queue, withoutImpliedLimits(Export.ofQueue(current), attributes), attributes);
             return () -> change(queue, attributes.missingFrom(current));
         }
         Map<String, String> initial = attributes.wanted();
         initial.remove(JsonText.REDRIVE_POLICY);
+        dedication.ofNew(queue, tags);
         plan.add(queue, "create queue " + name, () -> queues.createQueue(name, initial, tags));
         return () -> change(queue, attributes.missingFrom(initial));
     }
 
-    private Map<String, String> current(String name) {
-        Map<String, String> current = new TreeMap<>(queues.attributes(name, List.of("All")));
+    private static Map<String, String> current(String name, DescribedQueue found) {
+        Map<String, String> current = new TreeMap<>(found.attributes());
         current.put("FifoQueue", Boolean.toString(name.endsWith(".fifo")));
         QueueLimits.ALL.forEach(limit -> current.putIfAbsent(limit, "0"));
         return current;

@@ -3,6 +3,7 @@ package io.sluice.client.cli.apply;
 import io.sluice.api.v1.AdminServiceGrpc;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.relocation.Relocations;
 import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
@@ -14,6 +15,7 @@ import io.sluice.client.cli.template.Translation;
 import io.sluice.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -135,12 +137,15 @@ public final class ResourceFile {
         Secrets secrets = new Secrets(options.environment());
         // First, because a quota gives new queues their limits, and may make room for them.
         root.member("accounts").members().forEach(new QuotaPlanner(plan, client.accounts())::add);
-        new QueuePlanner(plan, client.queues()).addAll(root.member("queues"));
+        Duration timeout = Duration.ofSeconds(Relocations.TIMEOUT_SECONDS);
+        Dedication dedication = new Dedication(plan, new Relocations(client, options.err(), timeout));
+        new QueuePlanner(plan, client.queues(), dedication).addAll(root.member("queues"));
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
         new FirehosePlanner(plan, client.firehose(), root.member("schemas"), secrets).addAll(root.member("firehose"));
         new TopicPlanner(plan, client.topics(), secrets).addAll(root.member("topics"));
         new KeyPlanner(plan, secrets).addAll(root.member("keys"));
         new PipePlanner(plan, client.pipes(), secrets).addAll(root);
+        dedication.addRelocations();
         warnings.forEach(warning -> options.err().println("warning: " + noEcho.hiddenIn(warning)));
         return plan;
     }
