@@ -210,6 +210,33 @@ async function findWhatFillsTheDisksAndLimitIt() {
   await call('Account/SetQuota', { account, quota: {} });
 }
 
+async function relocateAQueue() {
+  await call('Queue/CreateQueue', { queueName: 'crowded' });
+  await open('queues/crowded');
+  await sees(/^\d+ \(shared\)$/);
+  await act('Relocate', { values: {}, effect: 'copied to a tablet of its own' });
+  await sees(/^\d+ \(dedicated\)$/);
+  await act('Relocate', { values: {}, effect: 'the fewest resources. Sends' });
+  await sees(/^\d+ \(shared\)$/);
+
+  // A small queue relocates too quickly to be watched.
+  await page.route('**/DescribePlacement', async (route) => {
+    const json = await (await route.fetch()).json();
+    const state = 'RELOCATION_STATE_RUNNING';
+    Object.assign(json.relocation, { state, detail: 'copying', copiedBytes: '1048576', totalBytes: '4194304' });
+    await route.fulfill({ json });
+  });
+  await sees('1 MiB of 4 MiB');
+  await check('relocating-queue');
+  await act('Cancel relocation', { effect: 'will stay on its tablet' });
+  await sees('it had ended already');
+  await open('cluster');
+  await row(/crowded.*1 MiB of 4 MiB.*copying/).waitFor();
+  await check('relocation');
+  await page.unrouteAll({ behavior: 'wait' });
+  await call('Queue/DeleteQueue', { queueUrl: 'crowded' });
+}
+
 async function lookAtTheOtherPages() {
   const expected = {
     '': 'Deliveries fail',
@@ -263,6 +290,8 @@ async function aKeySeesOnlyWhatItMay() {
   await sees('not authorized to perform: sluice:');
   await follow('Queues');
   await sees('1 to 1 of 1');
+  await open('queues/orders');
+  await sees(/^\d+ \(shared\)$/);
   await open('queues/orders/messages');
   await sees('not authorized to perform: sqs:');
   assert.ok((await call('Overview/GetHistory', { kind: 'stream' }, narrow)).inPerSecond.every((rate) => rate === 0));
@@ -286,6 +315,7 @@ await findAndRedriveAPoisonMessage();
 await findWhySubscriptionsAreSilent();
 await splitAHotShardAndResetAGroup();
 await createChangeAndDeleteEachKind();
+await relocateAQueue();
 await findWhatFillsTheDisksAndLimitIt();
 await page.getByText(': done').waitFor({ state: 'hidden' });
 await lookAtTheOtherPages();

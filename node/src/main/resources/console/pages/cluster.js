@@ -4,6 +4,7 @@ import { bytes, count, duration, some } from '../format.js';
 import { action } from '../forms.js';
 import { badge, buttons, card, empty, heading, link, loadBar, loaded, notice, table, time } from '../parts.js';
 import { href } from '../route.js';
+import { runningRelocation } from './relocation.js';
 
 /** @typedef {import('../load.js').Loading<Awaited<ReturnType<typeof readCluster>>>} ClusterState */
 
@@ -84,6 +85,7 @@ export function Cluster({ cluster }) {
         ),
       card('Nodes', nodeTable(nodes, placement.zones)),
       placement.moves.length > 0 && card('Moves', moveTable(placement.moves)),
+      runningRelocation(placement.relocation),
       card(
         'Tablets',
         table(tablets, {

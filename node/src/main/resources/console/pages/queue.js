@@ -10,6 +10,7 @@ import { DeadLetters } from './dead-letters.js';
 import { MessageGroups } from './message-groups.js';
 import { Messages } from './messages.js';
 import { Pipes } from './pipes.js';
+import { QueueTablet } from './relocation.js';
 import { Schedules } from './schedules.js';
 import { settingsTable } from './settings.js';
 
@@ -113,8 +114,8 @@ const send = (queueUrl) =>
       change('Queue/SendMessage', { queueUrl, messageBody: values.body, ...messageOptions(queueUrl, values, id) }),
   });
 
-/** @param {import('../parts.js').TabProps} props */
-function Overview({ name: queueUrl, resource }) {
+/** @param {import('../parts.js').TabProps & {cluster?: import('./cluster.js').ClusterState}} props */
+function Overview({ name: queueUrl, resource, cluster }) {
   const history = useHistory('queue', queueUrl);
   const delivery = useLoad(() => call('Queue/GetDelivery', { queueUrl }), []);
   const paused = delivery.data?.paused;
@@ -144,6 +145,7 @@ function Overview({ name: queueUrl, resource }) {
         run: (_, { change }) => change('Queue/SetDelivery', { queueUrl, paused: !paused }),
       }),
     ),
+    html`<${QueueTablet} queue=${resource} cluster=${cluster} />`,
   ];
 }
 
