@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,11 +50,22 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
 
     /** Runs words that are separated by blanks in this JVM, followed by arguments that may contain blanks. */
     public Ended execute(String words, String... arguments) {
+        return execute(environment(), words, arguments);
+    }
+
+    /** The same with another key. */
+    public Ended executeAs(AccessCredentials key, String words) {
+        Map<String, String> environment = new HashMap<>(environment());
+        environment.put(AccessCredentials.VARIABLE, key.keyId() + ":" + key.secret());
+        return execute(environment, words);
+    }
+
+    private static Ended execute(Map<String, String> environment, String words, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         String[] all =
                 Stream.concat(Stream.of(words.split(" ")), Stream.of(arguments)).toArray(String[]::new);
-        int exitCode = Main.run(environment(), new PrintWriter(out, true), new PrintWriter(err, true), all);
+        int exitCode = Main.run(environment, new PrintWriter(out, true), new PrintWriter(err, true), all);
         return new Ended(exitCode, out.toString(), err.toString());
     }
 
