@@ -48,6 +48,7 @@ import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.rebalance.RelocationPlans;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
@@ -426,7 +427,7 @@ final class ApiServers {
                         binder,
                         executor),
                 new TierEndpoint(tier.description(), tier.objects(), running.statusPoll(), binder, executor),
-                new PlacementEndpoint(running.placement(), binder),
+                new PlacementEndpoint(running.placement(), new RelocationPlans(running.router(), parts.region()), binder),
                 new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(
                         running.snapshots(),

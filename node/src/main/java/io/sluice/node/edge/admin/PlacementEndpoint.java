@@ -17,6 +17,7 @@ import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.cluster.placement.PlacementAdministration;
 import io.sluice.node.cluster.placement.PlacementReport;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.rebalance.RelocationPlans;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -26,7 +27,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves PlacementService. */
-public record PlacementEndpoint(PlacementAdministration administration, AdminBinder binder) implements BindableService {
+public record PlacementEndpoint(PlacementAdministration administration, RelocationPlans plans, AdminBinder binder)
+        implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         var service = ServerServiceDefinition.builder(PlacementServiceGrpc.getServiceDescriptor());
@@ -39,6 +41,7 @@ public record PlacementEndpoint(PlacementAdministration administration, AdminBin
                 new RelocationAdministration(administration), administration.catalog().router());
         binder.unary(service, PlacementServiceGrpc.getRelocateQueueMethod(), relocations::relocate);
         binder.unary(service, PlacementServiceGrpc.getCancelRelocationMethod(), relocations::cancel);
+        binder.unary(service, PlacementServiceGrpc.getPlanRelocationsMethod(), plans::plan);
         return service.build();
     }
 
