@@ -116,7 +116,8 @@ final class RelocationVerbsTest {
 
         // A node looks for the topic in its own replica of the catalog, which may lag.
         Awaitility.await()
-                .untilAsserted(() -> assertThat(attempt(operator, "queue relocate news --dedicated").err())
+                .untilAsserted(() -> assertThat(attempt(operator, "queue relocate news --dedicated")
+                                .err())
                         .contains("stay where they are"));
         assertThat(attempt(operator, "queue relocate typo --dedicated").exitCode())
                 .isEqualTo(ExitCode.NOT_FOUND);

@@ -427,7 +427,8 @@ final class ApiServers {
                         binder,
                         executor),
                 new TierEndpoint(tier.description(), tier.objects(), running.statusPoll(), binder, executor),
-                new PlacementEndpoint(running.placement(), new RelocationPlans(running.router(), parts.region()), binder),
+                new PlacementEndpoint(
+                        running.placement(), new RelocationPlans(running.router(), parts.region()), binder),
                 new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(
                         running.snapshots(),
