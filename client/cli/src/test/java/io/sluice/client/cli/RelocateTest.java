@@ -86,12 +86,12 @@ final class RelocateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"other, 2, 0", "other, 1, 1", "orders, 3, 0"})
-    void afterAnotherRelocationTheTabletTellsTheOutcome(String next, int now, int exitCode) throws IOException {
+    @CsvSource({"2, 0", "1, 1"})
+    void afterAnotherRelocationTheTabletTellsTheOutcome(int now, int exitCode) throws IOException {
         tablet = now;
         Relocation later = RUNNING.toBuilder()
                 .setNumber(6)
-                .setQueueName(next)
+                .setQueueName("other")
                 .setFromTabletId(2)
                 .build();
 

@@ -1,22 +1,22 @@
 package io.sluice.node.cluster.placement;
 
 import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.command.Reply;
-import io.sluice.node.model.ResourceName;
-import io.sluice.node.cluster.routing.Router;
-import io.sluice.peer.v1.StatusResponse;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TabletReply;
-import io.sluice.node.cluster.routing.TabletSizes;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Begins, cancels and shows relocations from any node. Futures fail like those of {@code Administration}. */
@@ -41,42 +41,55 @@ public record RelocationAdministration(PlacementAdministration placement) {
      */
     public CompletableFuture<Optional<Report>> begin(
             ResourceName name, boolean dedicated, Optional<TabletId> tablet, long deadlineNanos) {
-        return router().query(TabletId.CATALOG, new CatalogQuery.Locate(name), deadlineNanos).thenCompose(found -> {
-            if (!(found instanceof CatalogReply.Placed placed)) {
-                throw missing(name);
-            }
-            var ask = new CatalogCommand.BeginRelocation(placed.resource(), dedicated, tablet, OptionalLong.empty());
-            return catalog().execute(TabletId.CATALOG, ask, deadlineNanos)
-                    .thenCompose(reply -> reply instanceof CatalogReply.RelocationTarget target
-                            ? beginIfItFits(placed, dedicated, target.tablet(), deadlineNanos)
-                            : CompletableFuture.completedFuture(reply));
-        }).thenApply(reply -> reply instanceof Reply.Rejected rejected
-                ? refuse(rejected, name, tablet)
-                : RelocationCatalog.relocation(reply).map(begun -> new Report(begun, 0, "beginning")));
+        return router().query(TabletId.CATALOG, new CatalogQuery.Locate(name), deadlineNanos)
+                .thenCompose(found -> {
+                    if (!(found instanceof CatalogReply.Placed placed)) {
+                        throw missing(name);
+                    }
+                    var ask = new CatalogCommand.BeginRelocation(
+                            placed.resource(), dedicated, tablet, OptionalLong.empty());
+                    return catalog()
+                            .execute(TabletId.CATALOG, ask, deadlineNanos)
+                            .thenCompose(reply -> reply instanceof CatalogReply.RelocationTarget target
+                                    ? beginIfItFits(placed, dedicated, target.tablet(), deadlineNanos)
+                                    : CompletableFuture.completedFuture(reply));
+                })
+                .thenApply(reply -> reply instanceof Reply.Rejected rejected
+                        ? refuse(rejected, name, tablet)
+                        : RelocationCatalog.relocation(reply).map(begun -> new Report(begun, 0, "beginning")));
     }
 
     /** Empty if the resource is not relocating. */
     public CompletableFuture<Optional<Report>> cancel(ResourceName name, long deadlineNanos) {
-        return catalog().last(deadlineNanos)
-                .thenCompose(last -> last.filter(one -> one.isActive() && one.name().equals(name))
-                        .map(one -> catalog().cancel(one, "an operator has cancelled it", deadlineNanos))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
+        return catalog()
+                .last(deadlineNanos)
+                .thenCompose(
+                        last -> last.filter(one -> one.isActive() && one.name().equals(name))
+                                .map(one -> catalog().cancel(one, "an operator has cancelled it", deadlineNanos))
+                                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
                 .thenApply(cancelled -> cancelled.map(one -> new Report(one, 0, one.reason())));
     }
 
-    /** The running relocation, or else the last one. Empty if the catalog's leader is silent: a report must not wait. */
+    /** The running relocation, or else the last one. Empty if the catalog's leader is silent, so that nobody waits. */
     public CompletableFuture<Optional<Report>> describe() {
-        return catalog().last(System.nanoTime() + STATUS_NANOS).exceptionally(thrown -> Optional.empty()).thenCompose(last -> last.filter(Relocation::isActive)
-                .map(active -> progress(active).thenApply(Optional::of))
-                .orElseGet(() -> CompletableFuture.completedFuture(last.map(one -> new Report(one, 0, one.reason())))));
+        return catalog()
+                .last(System.nanoTime() + STATUS_NANOS)
+                .exceptionally(thrown -> Optional.empty())
+                .thenCompose(last -> last.filter(Relocation::isActive).isPresent()
+                        ? progress(last.orElseThrow()).thenApply(Optional::of)
+                        : CompletableFuture.completedFuture(last.map(one -> new Report(one, 0, one.reason()))));
     }
 
     /** Why the disks of a tablet cannot take so many bytes more, if they cannot. */
-    Optional<String> lackOfRoom(CatalogReply.Cluster cluster, Map<NodeId, StatusResponse> statuses, TabletId tablet, long bytes) {
+    Optional<String> lackOfRoom(
+            CatalogReply.Cluster cluster, Map<NodeId, StatusResponse> statuses, TabletId tablet, long bytes) {
         Layout layout = placement.survey().layout(cluster, statuses);
         return layout.nodes().stream()
                 .filter(node -> node.isRunning()
-                        && cluster.placement().find(tablet).map(set -> set.includes(node.peer())).orElse(true))
+                        && cluster.placement()
+                                .find(tablet)
+                                .map(set -> set.includes(node.peer()))
+                                .orElse(true))
                 .filter(node -> node.disk().low() || !layout.hasRoom(node, bytes))
                 .findFirst()
                 .map(node -> "the disk of " + node.peer().node() + ", which holds " + tablet
@@ -86,45 +99,61 @@ public record RelocationAdministration(PlacementAdministration placement) {
     private CompletableFuture<Reply> beginIfItFits(
             CatalogReply.Placed placed, boolean dedicated, TabletId target, long deadlineNanos) {
         return requireCloseLogTimes(placed, target, deadlineNanos)
-                .thenCompose(done -> TabletSizes.of(placed.resource(), query -> router().query(placed.tablet(), query, deadlineNanos)))
+                .thenCompose(done -> TabletSizes.of(
+                        placed.resource(), query -> router().query(placed.tablet(), query, deadlineNanos)))
                 .thenCompose(size -> requireRoom(target, size.bytes() + MESSAGE_BYTES * size.messages(), deadlineNanos)
-                        .thenCompose(done -> catalog().execute(
-                                TabletId.CATALOG,
-                                new CatalogCommand.BeginRelocation(
-                                        placed.resource(), dedicated, Optional.of(target), OptionalLong.of(size.bytes())),
-                                deadlineNanos)));
+                        .thenCompose(done -> catalog()
+                                .execute(
+                                        TabletId.CATALOG,
+                                        new CatalogCommand.BeginRelocation(
+                                                placed.resource(),
+                                                dedicated,
+                                                Optional.of(target),
+                                                OptionalLong.of(size.bytes())),
+                                        deadlineNanos)));
     }
 
     private CompletableFuture<Void> requireRoom(TabletId target, long bytes, long deadlineNanos) {
-        return placement.catalog().read(deadlineNanos).thenAcceptBoth(placement.statusPoll().take(), (cluster, statuses) ->
-                lackOfRoom(cluster, statuses, target, bytes).ifPresent(reason -> {
-                    throw new Refusal(Refusal.Reason.CONFLICT, reason);
-                }));
+        return placement
+                .catalog()
+                .read(deadlineNanos)
+                .thenAcceptBoth(
+                        placement.statusPoll().take(),
+                        (cluster, statuses) -> lackOfRoom(cluster, statuses, target, bytes)
+                                .ifPresent(reason -> {
+                                    throw new Refusal(Refusal.Reason.CONFLICT, reason);
+                                }));
     }
 
     /**
-     * Leases would end early on a target whose log is ahead; one that is behind refuses by itself. The router asks a new
-     * tablet only once it has the catalog's format, so this also waits for that.
+     * Leases would end early on a target whose log is ahead; one that is behind refuses by itself. The router asks a
+     * new tablet only once it has the catalog's format, so this also waits for that.
      */
-    private CompletableFuture<Void> requireCloseLogTimes(CatalogReply.Placed placed, TabletId target, long deadlineNanos) {
-        return catalog().status(target, 0, placed.resource(), deadlineNanos)
-                .thenCompose(there -> catalog().status(placed.tablet(), 0, placed.resource(), deadlineNanos)
+    private CompletableFuture<Void> requireCloseLogTimes(
+            CatalogReply.Placed placed, TabletId target, long deadlineNanos) {
+        return catalog()
+                .status(target, 0, placed.resource(), deadlineNanos)
+                .thenCompose(there -> catalog()
+                        .status(placed.tablet(), 0, placed.resource(), deadlineNanos)
                         .thenAccept(here -> {
                             if (there.logMillis() > here.logMillis() + Relocation.LOG_TIME_DIFFERENCE_MILLIS_MAX) {
                                 throw new Refusal(
                                         Refusal.Reason.CONFLICT,
-                                        "the log time of " + target + " is ahead, because clocks were set back; try again later");
+                                        "the log time of " + target + " is ahead, because clocks were set back;"
+                                                + " try again later");
                             }
                         }));
     }
 
     private CompletableFuture<Report> progress(Relocation active) {
-        return catalog().status(active.source(), active.number(), active.resource(), System.nanoTime() + STATUS_NANOS)
+        return catalog()
+                .status(active.source(), active.number(), active.resource(), System.nanoTime() + STATUS_NANOS)
                 .thenApply(status -> new Report(
                         active,
                         status.present() ? Math.min(status.copiedBytes(), active.totalBytes()) : active.totalBytes(),
                         activity(active, status)))
-                .exceptionally(thrown -> new Report(active, 0, "waits for " + active.source() + ", which does not answer"));
+                .exceptionally(
+                        thrown -> new Report(active, 0, "waits for " + active.source() + ", which does not answer"));
     }
 
     private String activity(Relocation active, TabletReply.RelocationStatus status) {
@@ -145,10 +174,10 @@ public record RelocationAdministration(PlacementAdministration placement) {
                         Refusal.Reason.CONFLICT,
                         "queue " + rejected.detail() + " is relocating, and only one queue does at a time");
             case NOT_READY ->
-                new Refusal(
-                        Refusal.Reason.CONFLICT,
-                        tablet.map(one -> one + " is not a shared tablet that has a leader")
-                                .orElse("no tablet that could take the queue has a leader"));
+                tablet.map(one ->
+                                new Refusal(Refusal.Reason.INVALID, one + " is not a shared tablet that has a leader"))
+                        .orElseGet(() -> new Refusal(
+                                Refusal.Reason.CONFLICT, "no tablet that could take the queue has a leader"));
             default -> new Refusal(Refusal.Reason.CONFLICT, rejected.detail());
         };
     }

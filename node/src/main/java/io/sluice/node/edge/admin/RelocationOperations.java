@@ -1,23 +1,27 @@
 package io.sluice.node.edge.admin;
 
-import io.sluice.node.api.call.ApiCall;
-import io.sluice.node.api.call.ApiFailure;
-import io.sluice.node.api.resource.Arn;
 import io.sluice.api.v1.CancelRelocationRequest;
 import io.sluice.api.v1.CancelRelocationResponse;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
-import io.sluice.node.api.resource.Names;
-import java.util.Optional;
 import io.sluice.api.v1.RelocateQueueRequest;
 import io.sluice.api.v1.RelocateQueueResponse;
-import io.sluice.node.cluster.placement.RelocationAdministration;
+import io.sluice.api.v1.Relocation;
 import io.sluice.api.v1.RelocationState;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.api.resource.Arn;
+import io.sluice.node.api.resource.Names;
+import io.sluice.node.cluster.placement.RelocationAdministration;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.model.TabletId;
-import io.sluice.api.v1.Relocation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
 /** The calls of PlacementService that begin and cancel the relocation of a queue. */
 record RelocationOperations(RelocationAdministration relocations, Router router) {
     private static final List<ResourceKind> STAYING = List.of(ResourceKind.TOPIC, ResourceKind.STREAM);
@@ -30,8 +34,8 @@ record RelocationOperations(RelocationAdministration relocations, Router router)
         Optional<TabletId> tablet = request.hasTabletId()
                 ? Optional.of(AdminBinder.tablet(request.getTabletId()).orThrow())
                 : Optional.empty();
-        return relocations
-                .begin(queue(call, request.getQueue()), request.getDedicated(), tablet, call.deadlineNanos())
+        return existingQueue(call, request.getQueue())
+                .thenCompose(queue -> relocations.begin(queue, request.getDedicated(), tablet, call.deadlineNanos()))
                 .thenApply(begun -> {
                     RelocateQueueResponse.Builder response = RelocateQueueResponse.newBuilder();
                     begun.map(RelocationOperations::shown).ifPresent(response::setRelocation);
@@ -40,11 +44,13 @@ record RelocationOperations(RelocationAdministration relocations, Router router)
     }
 
     CompletableFuture<CancelRelocationResponse> cancel(ApiCall call, CancelRelocationRequest request) {
-        return relocations.cancel(queue(call, request.getQueue()), call.deadlineNanos()).thenApply(cancelled -> {
-            CancelRelocationResponse.Builder response = CancelRelocationResponse.newBuilder();
-            cancelled.map(RelocationOperations::shown).ifPresent(response::setRelocation);
-            return response.build();
-        });
+        return existingQueue(call, request.getQueue())
+                .thenCompose(queue -> relocations.cancel(queue, call.deadlineNanos()))
+                .thenApply(cancelled -> {
+                    CancelRelocationResponse.Builder response = CancelRelocationResponse.newBuilder();
+                    cancelled.map(RelocationOperations::shown).ifPresent(response::setRelocation);
+                    return response.build();
+                });
     }
 
     static Relocation shown(RelocationAdministration.Report report) {
@@ -55,20 +61,22 @@ record RelocationOperations(RelocationAdministration relocations, Router router)
                 .setAccount(recorded.name().account())
                 .setFromTabletId(recorded.source().value())
                 .setToTabletId(recorded.target().value())
-                .setState(switch (recorded.state()) {
-                    case RUNNING, CANCELLING -> RelocationState.RELOCATION_STATE_RUNNING;
-                    case COMPLETED -> RelocationState.RELOCATION_STATE_COMPLETED;
-                    case CANCELLED -> RelocationState.RELOCATION_STATE_CANCELLED;
-                })
+                .setState(
+                        switch (recorded.state()) {
+                            case RUNNING, CANCELLING -> RelocationState.RELOCATION_STATE_RUNNING;
+                            case COMPLETED -> RelocationState.RELOCATION_STATE_COMPLETED;
+                            case CANCELLED -> RelocationState.RELOCATION_STATE_CANCELLED;
+                        })
                 .setDetail(report.detail())
                 .setCopiedBytes(report.copiedBytes())
                 .setTotalBytes(recorded.totalBytes())
                 .build();
     }
 
-    private ResourceName queue(ApiCall call, String given) {
+    private CompletableFuture<ResourceName> existingQueue(ApiCall call, String given) {
         Optional<Arn> arn = Arn.parse(given);
-        if (arn.filter(one -> !one.service().equals(ResourceKind.QUEUE.service())).isPresent()) {
+        if (arn.filter(one -> !one.service().equals(ResourceKind.QUEUE.service()))
+                .isPresent()) {
             throw staying(given + " is not a queue.");
         }
         String account = arn.map(Arn::account).orElse(call.account());
@@ -77,12 +85,22 @@ record RelocationOperations(RelocationAdministration relocations, Router router)
             throw invalid("Value for parameter queue is invalid. Reason: Must be the name or the ARN of a queue.");
         }
         ResourceName queue = new ResourceName(ResourceKind.QUEUE, account, name);
-        for (ResourceKind kind : STAYING) {
-            if (router.known(queue).isEmpty() && router.known(new ResourceName(kind, account, name)).isPresent()) {
-                throw staying(name + " is a " + kind.noun() + ".");
-            }
-        }
-        return queue;
+        return exists(call, queue)
+                .thenCompose(found -> found
+                        ? CompletableFuture.completedFuture(queue)
+                        : Futures.map(STAYING, kind -> exists(call, new ResourceName(kind, account, name)))
+                                .thenApply(others -> {
+                                    throw others.contains(true)
+                                            ? staying(name + " is a "
+                                                    + STAYING.get(others.indexOf(true))
+                                                            .noun() + ".")
+                                            : new ApiFailure(
+                                                    ErrorShape.RESOURCE_NOT_FOUND, "there is no queue " + name);
+                                }));
+    }
+
+    private CompletableFuture<Boolean> exists(ApiCall call, ResourceName name) {
+        return router.locate(name, call.deadlineNanos()).thenApply(CatalogReply.Placed.class::isInstance);
     }
 
     private static ApiFailure staying(String what) {

@@ -75,7 +75,7 @@ public record Relocations(SluiceClient client, PrintWriter progress, Duration ti
                     .call(PlacementServiceGrpc.getDescribePlacementMethod())
                     .getRelocation();
             if (latest.getNumber() > running.getNumber()) {
-                return outcome(running, latest);
+                return outcome(running);
             }
             // A node that does not reach the catalog's leader may still show an earlier one.
             return latest.getNumber() == running.getNumber() ? latest : running;
@@ -92,12 +92,9 @@ public record Relocations(SluiceClient client, PrintWriter progress, Duration ti
     }
 
     /** The cluster remembers only its last relocation. For an earlier one, the queue's tablet tells the outcome. */
-    private Relocation outcome(Relocation ended, Relocation later) {
-        String path = path(ended);
+    private Relocation outcome(Relocation ended) {
         Optional<Integer> tablet =
-                later.getNumber() == ended.getNumber() + 1 && path(later).equals(path)
-                        ? Optional.of(later.getFromTabletId())
-                        : DescribedQueue.read(client, path).placement().map(placement -> placement.getTabletId());
+                DescribedQueue.read(client, path(ended)).placement().map(placement -> placement.getTabletId());
         if (tablet.isEmpty()) {
             return ended;
         }
