@@ -694,7 +694,7 @@ func (x *AbandonTabletResponse) GetLosses() []string {
 // The way of a queue from one tablet to another.
 type Relocation struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Counts the relocations of the cluster.
+	// Greater than that of every earlier relocation.
 	Number int64 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
 	// Name of the queue.
 	QueueName string `protobuf:"bytes,2,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
