@@ -1,7 +1,5 @@
 package io.sluice.node.command;
 
-import java.util.Optional;
-import java.util.OptionalLong;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
@@ -16,6 +14,8 @@ import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.model.quota.Quota;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Commands of the catalog, tablet 0. */
 public sealed interface CatalogCommand extends Command {

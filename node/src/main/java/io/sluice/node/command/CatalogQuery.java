@@ -1,7 +1,7 @@
 package io.sluice.node.command;
 
-import io.sluice.node.model.Format;
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

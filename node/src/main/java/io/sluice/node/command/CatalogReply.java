@@ -1,7 +1,5 @@
 package io.sluice.node.command;
 
-import java.util.Optional;
-import io.sluice.node.model.catalog.Relocation;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Epochs;
@@ -14,12 +12,14 @@ import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.model.quota.AccountUsage;
 import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.model.quota.Quota;
 import io.sluice.node.model.quota.ResourceUsage;
 import java.util.List;
+import java.util.Optional;
 
 /** Replies of the catalog. */
 public sealed interface CatalogReply extends Reply {
@@ -35,7 +35,10 @@ public sealed interface CatalogReply extends Reply {
             ResourceId resource,
             TabletId tablet,
             boolean active,
-            @Proto(absent = "NONE") QueueLimits defaultLimits, long relocation, boolean relocating) implements CatalogReply {
+            @Proto(absent = "NONE") QueueLimits defaultLimits,
+            long relocation,
+            boolean relocating)
+            implements CatalogReply {
         public Placed(ResourceId resource, TabletId tablet, boolean active, QueueLimits defaultLimits) {
             this(resource, tablet, active, defaultLimits, 0, false);
         }

@@ -1,12 +1,12 @@
 package io.sluice.node.command;
 
-import java.util.List;
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.Residence;
-import io.sluice.node.model.RowChange;
-import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.RowChange;
 import io.sluice.node.model.queue.MessageSnapshot;
+import java.util.List;
 
 /**
  * Something that one tablet sends to another. It stays in the sender's outbox until the receiver has accepted or

@@ -1,8 +1,8 @@
 package io.sluice.node.command;
 
-import java.util.Optional;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+import java.util.Optional;
 
 /** Everything that a tablet can be asked without a change. A reply reflects a single applied index. */
 public sealed interface Query

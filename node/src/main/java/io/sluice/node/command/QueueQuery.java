@@ -31,7 +31,6 @@ public sealed interface QueueQuery extends Query {
         };
     }
 
-
     /** Reads the attributes and exact counters of a queue. Replies with {@link QueueReply.QueueDescribed}. */
     record DescribeQueue(ResourceId queue) implements QueueQuery {}
 

@@ -1,14 +1,14 @@
 package io.sluice.node.command;
 
-import java.util.Optional;
-import io.sluice.node.model.Residence;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** Commands that every tablet supports, whatever it stores. */

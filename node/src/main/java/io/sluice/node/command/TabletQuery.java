@@ -1,8 +1,8 @@
 package io.sluice.node.command;
 
-import io.sluice.node.model.Format;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.quota.SizePosition;

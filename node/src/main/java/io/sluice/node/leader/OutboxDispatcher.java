@@ -1,7 +1,7 @@
 package io.sluice.node.leader;
 
-import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;

@@ -1,16 +1,14 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.model.Format;
-import java.util.Optional;
-import io.sluice.node.model.Residence;
-import io.sluice.node.state.tablet.RouteRow;
-import io.sluice.node.machine.relocation.Routes;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Downtimes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Moment;
+import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -18,8 +16,10 @@ import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
+import io.sluice.node.state.tablet.RouteRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

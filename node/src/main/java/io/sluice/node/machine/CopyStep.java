@@ -1,23 +1,23 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.machine.relocation.ChangeRecorder;
-import java.util.Collection;
-import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.state.tablet.CopyRow;
-import io.sluice.node.machine.relocation.CopyScan;
-import io.sluice.node.state.Keys;
-import io.sluice.node.model.Limits;
-import java.util.List;
-import java.util.Optional;
-import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.machine.relocation.ChangeRecorder;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.machine.relocation.CopyScan;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.RowChange;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.View;
+import io.sluice.node.state.tablet.CopyRow;
 import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.model.RowChange;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
-import io.sluice.node.model.TabletId;
 import java.util.TreeMap;
-import io.sluice.node.state.View;
 
 /**
  * What the source of a relocation does at the end of each entry: it sends the entry's changes, and takes the next step
@@ -70,10 +70,12 @@ final class CopyStep {
         recorded.ifPresentOrElse(this::sendChanges, this::markAllChannels);
         if (stage == RelocationRow.Stage.CLOSED && context.nowMillis() >= heldUntilMillis) {
             reopen();
-        } else if (stage == RelocationRow.Stage.COPYING && unsettled(context.tx(), awaited).isEmpty()) {
+        } else if (stage == RelocationRow.Stage.COPYING
+                && unsettled(context.tx(), awaited).isEmpty()) {
             scanOrClose();
         }
-        if (stage == RelocationRow.Stage.CLOSED && unsettled(context.tx(), sent.values()).isEmpty()) {
+        if (stage == RelocationRow.Stage.CLOSED
+                && unsettled(context.tx(), sent.values()).isEmpty()) {
             offer();
         }
         if (stage == RelocationRow.Stage.COPYING) {
@@ -94,8 +96,7 @@ final class CopyStep {
 
     /** Any message that waits at the beginning may come from the queue. */
     private void markAllChannels() {
-        Outbox.destinations(context.tx())
-                .forEach(to -> mark(lastMark(to)));
+        Outbox.destinations(context.tx()).forEach(to -> mark(lastMark(to)));
     }
 
     /** The next attempt waits for what has held this one up. */
@@ -109,7 +110,8 @@ final class CopyStep {
             stage = RelocationRow.Stage.CLOSED;
             heldUntilMillis = context.nowMillis() + HELD_MILLIS_MAX;
         } else if (!CopyScan.awaitsOldReplies(context.tx(), scan)) {
-            CopyScan step = new CopyScan(context.tx(), before.resource(), scan, context.moment().index());
+            CopyScan step = new CopyScan(
+                    context.tx(), before.resource(), scan, context.moment().index());
             long bytesBefore = waitingBytes;
             // Even an empty part is sent, because its settlement starts the next step.
             send(step.changes());
@@ -144,7 +146,8 @@ final class CopyStep {
     }
 
     private void sendPart(List<RowChange> changes, boolean last) {
-        var part = new OutboxMessage.CopyPart(before.number(), before.resource(), parts++, context.moment(), changes, last);
+        var part = new OutboxMessage.CopyPart(
+                before.number(), before.resource(), parts++, context.moment(), changes, last);
         context.send(target, part);
         waitingBytes += part.bytes();
         mark(lastMark(target));

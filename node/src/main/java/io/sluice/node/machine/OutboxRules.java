@@ -1,8 +1,7 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.model.ResourceId;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.TabletId;
 
 /** Rules for messages between tablets. Each implementation ignores messages of other kinds. */

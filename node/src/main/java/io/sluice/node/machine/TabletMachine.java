@@ -1,10 +1,5 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.machine.relocation.ChangeRecorder;
-import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.state.tablet.RepliesRow;
-import io.sluice.node.machine.relocation.Residences;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
@@ -12,14 +7,19 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.machine.part.ReplyWindow;
+import io.sluice.node.machine.relocation.ChangeRecorder;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.machine.relocation.Residences;
 import io.sluice.node.machine.work.CountingTx;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.AppliedRow;
+import io.sluice.node.state.tablet.RepliesRow;
 import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +153,8 @@ public final class TabletMachine implements Machine {
         Optional<Reply> elsewhere = Residences.refusal(context.tx(), item.command(), context.nowMillis());
         if (elsewhere.isPresent()) {
             // The leader may ask for a sweep, a move or a schedule because it missed that the queue has left.
-            item.command().addressee()
+            item.command()
+                    .addressee()
                     .filter(queue -> !CopiedTables.hasQueue(context.tx(), queue))
                     .ifPresent(context::gone);
             return elsewhere.get();

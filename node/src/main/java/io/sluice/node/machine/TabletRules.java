@@ -1,6 +1,5 @@
 package io.sluice.node.machine;
 
-import java.util.stream.Stream;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The commands and queries that every tablet supports, whatever it stores. */
 final class TabletRules {
@@ -29,7 +29,8 @@ final class TabletRules {
 
     TabletRules(List<KindRules> kinds, List<OutboxRules> addressees, RelocationRules relocation) {
         this.kinds = kinds;
-        this.addressees = Stream.concat(addressees.stream(), Stream.of(relocation)).toList();
+        this.addressees =
+                Stream.concat(addressees.stream(), Stream.of(relocation)).toList();
         this.relocation = relocation;
     }
 

@@ -29,7 +29,10 @@ public record RowChange(int table, Kind kind, Bytes key, Bytes value) {
         }
 
         public static Kind of(int number) {
-            return Stream.of(values()).filter(kind -> kind.number == number).findFirst().orElseThrow();
+            return Stream.of(values())
+                    .filter(kind -> kind.number == number)
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 

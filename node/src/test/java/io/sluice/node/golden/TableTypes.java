@@ -1,6 +1,5 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.item.ItemTables;
@@ -12,6 +11,7 @@ import io.sluice.node.state.queue.SendKeyTables;
 import io.sluice.node.state.queue.TenantTables;
 import io.sluice.node.state.queue.TraceTables;
 import io.sluice.node.state.stream.StreamTables;
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicTables;
 import java.lang.reflect.Field;

@@ -1,6 +1,5 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.machine.assembly.CutTablet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import io.sluice.api.v1.SplitShardRequest;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.UpdateStreamOptionsRequest;
 import io.sluice.node.command.Command;
+import io.sluice.node.machine.assembly.CutTablet;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.assembly.TabletCuts;
 import io.sluice.node.model.TabletId;

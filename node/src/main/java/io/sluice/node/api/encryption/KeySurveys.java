@@ -1,16 +1,16 @@
 package io.sluice.node.api.encryption;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.Optional;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.cluster.placement.RelocationCatalog;
 import io.sluice.node.api.call.ApiFailure;
 import io.sluice.node.api.call.ErrorShape;
+import io.sluice.node.cluster.placement.RelocationCatalog;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.catalog.Relocation;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Lets repeated calls continue one {@link KeySurvey}. Thread-safe. */
@@ -61,6 +61,8 @@ public final class KeySurveys {
     }
 
     private Optional<Relocation> lastRelocation() {
-        return new RelocationCatalog(router).last(System.nanoTime() + STEP_NANOS).join();
+        return new RelocationCatalog(router)
+                .last(System.nanoTime() + STEP_NANOS)
+                .join();
     }
 }

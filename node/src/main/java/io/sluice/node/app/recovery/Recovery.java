@@ -102,7 +102,8 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
         for (int round = 0; ; round++) {
             Set<String> moved = new TreeSet<>();
             restorers.run("cut" + round, tablets, engine, cuts -> {
-                for (Map.Entry<Integer, ReplayedTablet> tablet : tablets.tailMap(1).entrySet()) {
+                for (Map.Entry<Integer, ReplayedTablet> tablet :
+                        tablets.tailMap(1).entrySet()) {
                     if (tablet.getValue().advance(staging.log(tablet.getKey()), cuts)) {
                         moved.add(tablet.getKey().toString());
                     }

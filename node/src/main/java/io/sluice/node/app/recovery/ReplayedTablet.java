@@ -1,8 +1,5 @@
 package io.sluice.node.app.recovery;
 
-import io.sluice.node.machine.assembly.LaterCut;
-import io.sluice.node.machine.assembly.CutTablet;
-import io.sluice.node.machine.assembly.RelocationCuts;
 import io.sluice.api.v1.LogEntry;
 import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.command.Command;
@@ -11,11 +8,12 @@ import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.assembly.CutTablet;
+import io.sluice.node.machine.assembly.LaterCut;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.assembly.TabletCuts;
 import io.sluice.node.model.Generation;
 import io.sluice.node.model.RequestId;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.ReplicaGenerations;
 import io.sluice.node.raft.StoredReplica;
 import io.sluice.node.raft.api.LogPosition;
@@ -114,7 +112,9 @@ final class ReplayedTablet implements CutTablet, AutoCloseable {
         long before = next;
         try (InputStream in = open(log)) {
             for (LogEntry logged = nextOf(in);
-                    logged != null && logged.getIndex() == next && next <= later.index().orElse(-1);
+                    logged != null
+                            && logged.getIndex() == next
+                            && next <= later.index().orElse(-1);
                     logged = nextOf(in)) {
                 replay(logged, decode(logged));
             }

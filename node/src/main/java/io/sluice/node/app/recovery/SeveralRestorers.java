@@ -1,11 +1,11 @@
 package io.sluice.node.app.recovery;
 
-import io.sluice.node.machine.assembly.CutTablet;
 import com.google.common.hash.Hashing;
 import io.sluice.api.v1.RestorePlan;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.command.codec.MembershipCodec;
+import io.sluice.node.machine.assembly.CutTablet;
 import io.sluice.node.machine.assembly.TabletCuts;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;

@@ -1,9 +1,9 @@
 package io.sluice.node.app.recovery;
 
-import io.sluice.node.machine.assembly.CutTablet;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.sluice.node.command.Command;
+import io.sluice.node.machine.assembly.CutTablet;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.assembly.TabletCuts;
 import io.sluice.node.state.AllRows;

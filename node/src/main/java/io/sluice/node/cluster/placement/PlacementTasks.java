@@ -1,17 +1,17 @@
 package io.sluice.node.cluster.placement;
 
-import io.sluice.node.command.CatalogQuery;
-import java.util.function.LongSupplier;
-import java.util.Optional;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.model.TabletId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.CatalogCache;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.raft.RaftHost;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** Starts the periodic work of planning and moving on one node. */
 public record PlacementTasks(
@@ -54,7 +54,9 @@ public record PlacementTasks(
                 () -> activeRelocation().isPresent() ? RELOCATION_STEP_MILLIS : STEP_MILLIS,
                 "relocation",
                 () -> activeRelocation()
-                        .ifPresent(active -> relocations.step(active, PlacementCatalog.stepDeadline()).join()));
+                        .ifPresent(active -> relocations
+                                .step(active, PlacementCatalog.stepDeadline())
+                                .join()));
     }
 
     /** Empty on a node that does not lead the catalog. */

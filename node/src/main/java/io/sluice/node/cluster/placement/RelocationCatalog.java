@@ -1,21 +1,21 @@
 package io.sluice.node.cluster.placement;
 
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import java.util.concurrent.CompletableFuture;
-import io.sluice.node.model.Format;
-import java.util.Optional;
-import java.util.OptionalLong;
-import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.command.Reply;
-import io.sluice.node.model.RequestId;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.cluster.routing.Router;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.command.TabletReply;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads and changes the record of the cluster's relocation, and asks its tablets about it. */
 public record RelocationCatalog(Router router) {

@@ -1,17 +1,17 @@
 package io.sluice.node.cluster.placement;
 
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Optional;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.cluster.routing.Router;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TabletReply;
 
 /**
  * On the catalog's leader, begins or stops the recorded relocation on its source, and records how it has ended. The

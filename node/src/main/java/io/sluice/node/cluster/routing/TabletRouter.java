@@ -1,6 +1,5 @@
 package io.sluice.node.cluster.routing;
 
-import io.sluice.node.command.RejectionCode;
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
 import io.sluice.node.cluster.peer.Failures;
@@ -12,6 +11,7 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.Backoff;
@@ -35,7 +35,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Routes calls to the leader of their tablet. It is known from this node's replica, or else from other nodes. If

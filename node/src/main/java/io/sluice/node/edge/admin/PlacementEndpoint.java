@@ -1,6 +1,5 @@
 package io.sluice.node.edge.admin;
 
-import io.sluice.node.cluster.placement.RelocationAdministration;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.AbandonTabletRequest;
@@ -16,6 +15,7 @@ import io.sluice.api.v1.UpdatePlacementResponse;
 import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.cluster.placement.PlacementAdministration;
 import io.sluice.node.cluster.placement.PlacementReport;
+import io.sluice.node.cluster.placement.RelocationAdministration;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.rebalance.RelocationPlans;
 import io.sluice.node.model.PeerId;
@@ -38,7 +38,8 @@ public record PlacementEndpoint(PlacementAdministration administration, Relocati
         binder.unary(service, PlacementServiceGrpc.getCancelReplicaMoveMethod(), this::cancel);
         binder.unary(service, PlacementServiceGrpc.getAbandonTabletMethod(), this::abandon);
         var relocations = new RelocationOperations(
-                new RelocationAdministration(administration), administration.catalog().router());
+                new RelocationAdministration(administration),
+                administration.catalog().router());
         binder.unary(service, PlacementServiceGrpc.getRelocateQueueMethod(), relocations::relocate);
         binder.unary(service, PlacementServiceGrpc.getCancelRelocationMethod(), relocations::cancel);
         binder.unary(service, PlacementServiceGrpc.getPlanRelocationsMethod(), plans::plan);
@@ -48,11 +49,13 @@ public record PlacementEndpoint(PlacementAdministration administration, Relocati
     private CompletableFuture<DescribePlacementResponse> describe(ApiCall call) {
         return new RelocationAdministration(administration)
                 .describe()
-                .thenCompose(relocation -> administration.describe(call.deadlineNanos()).thenApply(report -> {
-                    DescribePlacementResponse.Builder response = shown(report);
-                    relocation.map(RelocationOperations::shown).ifPresent(response::setRelocation);
-                    return response.build();
-                }));
+                .thenCompose(relocation -> administration
+                        .describe(call.deadlineNanos())
+                        .thenApply(report -> {
+                            DescribePlacementResponse.Builder response = shown(report);
+                            relocation.map(RelocationOperations::shown).ifPresent(response::setRelocation);
+                            return response.build();
+                        }));
     }
 
     private CompletableFuture<UpdatePlacementResponse> update(ApiCall call, UpdatePlacementRequest request) {

@@ -1,11 +1,11 @@
 package io.sluice.node.leader.quota;
 
+import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.model.quota.ResourceUsage;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -89,10 +89,12 @@ final class UsageSurvey {
         try {
             int pages = TabletSizes.forEach(
                     query -> cluster.query(tablet, query),
-                    size -> cluster.name(size.resource()).filter(any -> counts(size.resource(), tablet)).ifPresent(name -> {
-                        byAccount.merge(name.account(), size, ResourceSize::plus);
-                        largest.add(new ResourceUsage(name, size, 0));
-                    }));
+                    size -> cluster.name(size.resource())
+                            .filter(any -> counts(size.resource(), tablet))
+                            .ifPresent(name -> {
+                                byAccount.merge(name.account(), size, ResourceSize::plus);
+                                largest.add(new ResourceUsage(name, size, 0));
+                            }));
             heard.put(tablet, new Heard(nowMillis, Optional.of(byAccount)));
             return pages;
         } catch (ProposeFailure silent) {

@@ -1,15 +1,15 @@
 package io.sluice.node.machine.assembly;
 
-import java.util.ArrayList;
 import io.sluice.node.command.Command;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Optional;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The rows of a tablet that is being restored, and that nobody else uses. */
 public interface CutTablet {

@@ -1,10 +1,10 @@
 package io.sluice.node.machine.assembly;
 
 import io.sluice.node.command.Command;
-import java.util.OptionalLong;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.TabletId;
+import java.util.OptionalLong;
 
 /**
  * Finds how far relocations need a tablet's log beyond its cut. All of that happened before the cut of another tablet.
@@ -30,7 +30,8 @@ public final class LaterCut {
     /** Takes the commands after the cut, in order. */
     public void read(long entryIndex, Command command) {
         if (command instanceof TabletCommand.Accept accept
-                && accept.messages().stream().anyMatch(one -> one instanceof OutboxMessage.CopyPart part && part.last())) {
+                && accept.messages().stream()
+                        .anyMatch(one -> one instanceof OutboxMessage.CopyPart part && part.last())) {
             arrivalIndex = entryIndex;
         }
         if (arrivalIndex > index && cuts.isOwed(tablet, command)) {

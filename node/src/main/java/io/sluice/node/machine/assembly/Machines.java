@@ -1,6 +1,5 @@
 package io.sluice.node.machine.assembly;
 
-import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.TabletMachine;
@@ -24,6 +23,7 @@ import io.sluice.node.state.queue.SendKeyTables;
 import io.sluice.node.state.queue.TenantTables;
 import io.sluice.node.state.queue.TraceTables;
 import io.sluice.node.state.stream.StreamTables;
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class Machines {
     /** Every table of a tablet. */
     public static final List<Table<?, ?>> TABLES = Stream.of(
                     TabletTables.ALL,
- RelocationTables.ALL,
+                    RelocationTables.ALL,
                     CatalogTables.ALL,
                     QueueTables.ALL,
                     FifoTables.ALL,

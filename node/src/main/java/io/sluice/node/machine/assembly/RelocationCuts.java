@@ -1,31 +1,28 @@
 package io.sluice.node.machine.assembly;
 
-import java.util.ArrayList;
 import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.state.catalog.CatalogTables;
-import java.util.Collections;
-import io.sluice.node.command.Command;
-import java.util.Comparator;
+import io.sluice.node.machine.catalog.Relocations;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.model.catalog.DedicatedTablet;
-import io.sluice.node.state.Keys;
+import io.sluice.node.machine.relocation.Residences;
 import io.sluice.node.model.Limits;
-import java.util.List;
-import java.util.Optional;
-import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.machine.catalog.Relocations;
-import io.sluice.node.machine.relocation.Residences;
-import io.sluice.node.model.ResourceId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
-import io.sluice.node.machine.part.StoredPlacement;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.model.TabletId;
 import java.util.TreeMap;
-import io.sluice.node.state.Tx;
 
 /**
  * Leaves each queue on one tablet, whichever steps of its relocations the cuts fell between. Each tablet must have
@@ -64,7 +61,8 @@ public final class RelocationCuts {
         for (CutTablet tablet : tablets) {
             tablet.resources(RelocationTables.RESIDENCES).stream()
                     .filter(queue -> hasQueue(tablet, queue.resource()))
-                    .forEach(queue -> arrivals.merge(queue.resource(), relocationOf(tablet, queue.resource()), Math::max));
+                    .forEach(queue ->
+                            arrivals.merge(queue.resource(), relocationOf(tablet, queue.resource()), Math::max));
         }
         tablets.stream().skip(1).forEach(tablet -> endOn(tablet, newest, arrivals));
     }

@@ -1,12 +1,11 @@
 package io.sluice.node.machine.assembly;
 
-import io.sluice.node.machine.part.Inbox;
-import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.catalog.IdMaskRules;
 import io.sluice.node.machine.catalog.MemberRules;
+import io.sluice.node.machine.part.Inbox;
 import io.sluice.node.machine.part.StoredEpochs;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Bytes;
@@ -30,7 +29,6 @@ import io.sluice.node.model.stream.StreamRevision;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
-import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.ClusterRow;
@@ -44,16 +42,14 @@ import io.sluice.node.state.stream.HostedShardsRow;
 import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.state.tablet.InboxRow;
 import io.sluice.node.state.tablet.OutboxChannelRow;
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicStateRow;
 import io.sluice.node.state.topic.TopicTables;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -65,9 +61,9 @@ public final class TabletCuts {
     public static final List<Table<?, ?>> TABLES = List.of(
             TabletTables.OUTBOX_CHANNELS,
             TabletTables.INBOX,
- RelocationTables.LAST,
- RelocationTables.RESIDENCES,
- RelocationTables.HAND_OVERS,
+            RelocationTables.LAST,
+            RelocationTables.RESIDENCES,
+            RelocationTables.HAND_OVERS,
             JournalTables.JOURNALS,
             JournalTables.CURSORS,
             QueueTables.SETTINGS,
@@ -150,7 +146,8 @@ public final class TabletCuts {
             return List.of();
         }
         return settle.refused().stream()
-                .filter(sequence -> sequence < channel(from.value(), settle.to().value()).next())
+                .filter(sequence ->
+                        sequence < channel(from.value(), settle.to().value()).next())
                 .map(sequence -> from.value() + " " + settle.to().value() + " " + sequence)
                 .toList();
     }
@@ -262,10 +259,13 @@ public final class TabletCuts {
     /** The old cluster may still run, and deliver the same items to the same endpoints, handlers and buckets. */
     private void pauseOutsideCalls() {
         catalog().write(tx -> tx.put(CatalogTables.RESTORE_PAUSE, ONLY, EmptyRow.MARK));
-        for (Keys.TextIn key : catalog().keys(StreamTables.PIPES,
-                new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
-                new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
-            catalog().get(StreamTables.PIPES, key)
+        for (Keys.TextIn key : catalog()
+                .keys(
+                        StreamTables.PIPES,
+                        new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
+                        new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
+            catalog()
+                    .get(StreamTables.PIPES, key)
                     .filter(pipe -> pipe.target().leavesCluster() && !pipe.paused())
                     .ifPresent(pipe -> catalog()
                             .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, Pipe.RESTORED))));
@@ -329,7 +329,8 @@ public final class TabletCuts {
                                             .filter(sequence -> sequence < next)
                                             .toList()))));
         }
-        for (Keys.InLine key : tablet.keys(JournalTables.CURSORS,
+        for (Keys.InLine key : tablet.keys(
+                JournalTables.CURSORS,
                 new Keys.InLine(Keys.OfResource.FIRST.resource(), 0, 0),
                 new Keys.InLine(Keys.OfResource.END.resource(), 0, 0))) {
             ResourceId source = new ResourceId(key.line());
@@ -354,9 +355,7 @@ public final class TabletCuts {
             reopenShards(key, stream.get());
             rewindCheckpoints(key.resource());
         } else if (home.get(QueueTables.SETTINGS, key).isEmpty()
-                && home.get(TopicTables.STATES, key)
-                        .map(TopicStateRow::deleted)
-                        .orElse(true)) {
+                && home.get(TopicTables.STATES, key).map(TopicStateRow::deleted).orElse(true)) {
             catalog().apply(new CatalogCommand.Retire(key.resource()));
         }
     }
@@ -398,7 +397,8 @@ public final class TabletCuts {
 
     /** The id of a group that the catalog has not seen will be given again. */
     private long pipedEnd(ResourceId stream, Pipe.Cursor cursor) {
-        long nextGroup = catalog().get(StreamTables.DEFINITIONS, new Keys.OfResource(stream))
+        long nextGroup = catalog()
+                .get(StreamTables.DEFINITIONS, new Keys.OfResource(stream))
                 .orElseThrow()
                 .version();
         return cursor.group() < nextGroup ? cursor.firstItemOf(shardEnd(stream, cursor.shard())) : 0;
@@ -406,7 +406,8 @@ public final class TabletCuts {
 
     private long shardEnd(ResourceId stream, int shard) {
         Keys.InResource key = new Keys.InResource(stream, shard);
-        return catalog().get(StreamTables.SHARDS, key)
+        return catalog()
+                .get(StreamTables.SHARDS, key)
                 .or(() -> catalog().get(StreamTables.ARCHIVED, key).map(ArchivedShard::shard))
                 .flatMap(placed -> tablets.get(placed.tablet().value()).get(JournalTables.JOURNALS, key))
                 .map(JournalRow::next)
@@ -414,19 +415,22 @@ public final class TabletCuts {
     }
 
     private Optional<ShardLease> lease(ResourceId stream, Pipe.Cursor cursor) {
-        return catalog().get(StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()))
+        return catalog()
+                .get(StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()))
                 .or(() -> catalog().read(view -> StreamTables.leaseSinceReset(view, stream, cursor)));
     }
 
     private boolean isStream(ResourceId resource) {
-        return catalog().get(StreamTables.DEFINITIONS, new Keys.OfResource(resource))
+        return catalog()
+                .get(StreamTables.DEFINITIONS, new Keys.OfResource(resource))
                 .isPresent();
     }
 
     private OutboxChannelRow channel(int from, int to) {
         return from >= tablets.size()
                 ? OutboxChannelRow.EMPTY
-                : tablets.get(from).get(TabletTables.OUTBOX_CHANNELS, new Keys.OfNumber(to))
+                : tablets.get(from)
+                        .get(TabletTables.OUTBOX_CHANNELS, new Keys.OfNumber(to))
                         .orElse(OutboxChannelRow.EMPTY);
     }
 

@@ -1,7 +1,7 @@
 package io.sluice.node.machine.catalog;
 
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.OutboxRules;
 import io.sluice.node.model.ResourceId;

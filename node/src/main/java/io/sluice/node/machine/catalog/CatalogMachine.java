@@ -34,7 +34,6 @@ import io.sluice.node.state.catalog.TabletRow;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -174,7 +173,13 @@ public final class CatalogMachine implements KindRules {
         if (spares.size() < dedicated) {
             return StoredPlacement.needsSpares(dedicated);
         }
-        Optional<TabletId> tablet = spares.stream().findFirst().or(() -> TabletChoice.emptiest(tx, StoredPlacement.sharedTablets(tx), name, context.moment().format()));
+        Optional<TabletId> tablet = spares.stream()
+                .findFirst()
+                .or(() -> TabletChoice.emptiest(
+                        tx,
+                        StoredPlacement.sharedTablets(tx),
+                        name,
+                        context.moment().format()));
         if (tablet.isEmpty()) {
             return new Reply.Rejected(RejectionCode.NOT_READY, "no data tablet is ready yet");
         }
@@ -326,7 +331,11 @@ public final class CatalogMachine implements KindRules {
                 .put(
                         CatalogTables.RESOURCES,
                         new Keys.OfResource(resource),
-                        new ResourceRow(row.get().name(), row.get().tablet(), to, row.get().relocation()));
+                        new ResourceRow(
+                                row.get().name(),
+                                row.get().tablet(),
+                                to,
+                                row.get().relocation()));
         context.catalogChanged(row.get().name());
         return Reply.Done.DONE;
     }

@@ -1,6 +1,5 @@
 package io.sluice.node.machine.catalog;
 
-import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.RejectionCode;
@@ -15,6 +14,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.quota.AccountUsage;
+import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;

@@ -1,26 +1,26 @@
 package io.sluice.node.machine.catalog;
 
-import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.state.catalog.CatalogTables;
-import java.util.function.Consumer;
-import io.sluice.node.model.catalog.DedicatedTablet;
-import io.sluice.node.state.Keys;
-import io.sluice.node.model.Limits;
-import java.util.List;
-import java.util.Optional;
-import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.command.RejectionCode;
-import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.command.Reply;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.part.StoredPlacement;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
-import io.sluice.node.state.catalog.ResourceRow;
-import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.DedicatedTablet;
+import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.catalog.ResourceRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Records the cluster's one relocation. Its source and its target decide how it ends, and the catalog is told. */
 public final class Relocations {
@@ -33,13 +33,16 @@ public final class Relocations {
     }
 
     static boolean isRelocating(View view, ResourceId resource) {
-        return last(view).filter(one -> one.isActive() && one.resource().equals(resource)).isPresent();
+        return last(view)
+                .filter(one -> one.isActive() && one.resource().equals(resource))
+                .isPresent();
     }
 
     static Reply begin(CatalogCommand.BeginRelocation command, ApplyContext context) {
         Tx tx = context.tx();
         Optional<ResourceRow> row = tx.get(CatalogTables.RESOURCES, new Keys.OfResource(command.resource()))
-                .filter(one -> one.state() == ResourceRow.State.ACTIVE && one.name().kind() == ResourceKind.QUEUE);
+                .filter(one ->
+                        one.state() == ResourceRow.State.ACTIVE && one.name().kind() == ResourceKind.QUEUE);
         if (row.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }
@@ -49,11 +52,13 @@ public final class Relocations {
         if (own.isEmpty() && satisfies(row.get().tablet(), command, placement)) {
             return new CatalogReply.LastRelocation(Optional.empty());
         }
-        if (own.filter(one -> one.state() == Relocation.State.RUNNING && satisfies(one.target(), command, placement)).isPresent()) {
+        if (own.filter(one -> one.state() == Relocation.State.RUNNING && satisfies(one.target(), command, placement))
+                .isPresent()) {
             return new CatalogReply.LastRelocation(own);
         }
         if (active.isPresent()) {
-            return new Reply.Rejected(RejectionCode.RESOURCE_BUSY, active.get().name().name());
+            return new Reply.Rejected(
+                    RejectionCode.RESOURCE_BUSY, active.get().name().name());
         }
         List<TabletId> candidates = command.dedicated()
                 ? StoredPlacement.spares(tx, Limits.TABLETS_MAX)
@@ -84,20 +89,28 @@ public final class Relocations {
     }
 
     static Reply end(CatalogCommand.EndRelocation command, ApplyContext context, Consumer<ResourceId> retire) {
-        last(context.tx()).filter(one -> one.number() == command.number() && one.isActive()).ifPresent(ended -> {
-            boolean completed = command.holder().equals(Optional.of(ended.target()));
-            String reason = ended.reason().isEmpty() ? command.reason() : ended.reason();
-            store(completed ? ended.in(Relocation.State.COMPLETED, "") : ended.in(Relocation.State.CANCELLED, reason), context);
-            context.tx().get(CatalogTables.RESOURCES, new Keys.OfResource(ended.resource())).ifPresent(row -> place(
-                    context.tx(),
-                    ended.resource(),
-                    completed ? ended.target() : row.tablet(),
-                    completed ? ended.number() : row.relocation()));
-            context.catalogChanged(ended.name());
-            if (command.holder().isEmpty()) {
-                retire.accept(ended.resource());
-            }
-        });
+        last(context.tx())
+                .filter(one -> one.number() == command.number() && one.isActive())
+                .ifPresent(ended -> {
+                    boolean completed = command.holder().equals(Optional.of(ended.target()));
+                    String reason = ended.reason().isEmpty() ? command.reason() : ended.reason();
+                    store(
+                            completed
+                                    ? ended.in(Relocation.State.COMPLETED, "")
+                                    : ended.in(Relocation.State.CANCELLED, reason),
+                            context);
+                    context.tx()
+                            .get(CatalogTables.RESOURCES, new Keys.OfResource(ended.resource()))
+                            .ifPresent(row -> place(
+                                    context.tx(),
+                                    ended.resource(),
+                                    completed ? ended.target() : row.tablet(),
+                                    completed ? ended.number() : row.relocation()));
+                    context.catalogChanged(ended.name());
+                    if (command.holder().isEmpty()) {
+                        retire.accept(ended.resource());
+                    }
+                });
         return Reply.Done.DONE;
     }
 
@@ -110,7 +123,8 @@ public final class Relocations {
         TabletChoice.count(tx, tablet, 1);
         StoredPlacement.get(tx).ownedBy(resource).stream()
                 .filter(owned -> !owned.equals(tablet))
-                .forEach(owned -> StoredPlacement.put(tx, StoredPlacement.get(tx).with(DedicatedTablet.spare(owned))));
+                .forEach(
+                        owned -> StoredPlacement.put(tx, StoredPlacement.get(tx).with(DedicatedTablet.spare(owned))));
     }
 
     /** The target of a request for a dedicated tablet is only the spare one that was checked for it. */
@@ -123,7 +137,8 @@ public final class Relocations {
     /** The number is at least the log time, because a restored catalog may not know the last one that tablets know. */
     private static Reply record(
             CatalogCommand.BeginRelocation command, ResourceRow row, TabletId target, ApplyContext context) {
-        long number = Math.max(context.nowMillis(), last(context.tx()).map(Relocation::number).orElse(0L) + 1);
+        long number = Math.max(
+                context.nowMillis(), last(context.tx()).map(Relocation::number).orElse(0L) + 1);
         if (command.dedicated()) {
             StoredPlacement.dedicate(context.tx(), List.of(target), command.resource(), context.nowMillis());
         }

@@ -1,17 +1,17 @@
 package io.sluice.node.machine.catalog;
 
-import io.sluice.node.state.catalog.CatalogTables;
-import java.util.Comparator;
-import io.sluice.node.model.Format;
 import io.sluice.node.machine.part.Hashes;
-import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Optional;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.state.catalog.TabletRow;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.catalog.TabletRow;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /** Counts the resources of each tablet, and chooses the tablet for a further one. */
 final class TabletChoice {
@@ -23,7 +23,8 @@ final class TabletChoice {
      */
     static Optional<TabletId> emptiest(View view, List<TabletId> candidates, ResourceName name, int format) {
         return candidates.stream()
-                .min(Comparator.<TabletId>comparingLong(tablet -> row(view, tablet).resources())
+                .min(Comparator.<TabletId>comparingLong(
+                                tablet -> row(view, tablet).resources())
                         .thenComparingLong(tablet -> format >= Format.PLACEMENT_BY_NAME ? rank(name, tablet) : 0)
                         .thenComparing(Comparator.naturalOrder()));
     }
@@ -42,6 +43,7 @@ final class TabletChoice {
     }
 
     private static TabletRow row(View view, TabletId tablet) {
-        return view.get(CatalogTables.TABLETS, new Keys.OfNumber(tablet.value())).orElseThrow();
+        return view.get(CatalogTables.TABLETS, new Keys.OfNumber(tablet.value()))
+                .orElseThrow();
     }
 }

@@ -1,6 +1,5 @@
 package io.sluice.node.machine.part;
 
-import java.util.stream.Stream;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -9,6 +8,7 @@ import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Takes each message from another tablet's outbox exactly once (ADR 0040). Messages come in order, so the next expected
@@ -59,6 +59,8 @@ public final class Inbox {
                         from,
                         new InboxRow(
                                 row.next(),
-                                Stream.concat(row.refused().stream(), Stream.of(sequence)).sorted().toList())));
+                                Stream.concat(row.refused().stream(), Stream.of(sequence))
+                                        .sorted()
+                                        .toList())));
     }
 }

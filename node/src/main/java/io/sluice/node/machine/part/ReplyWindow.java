@@ -1,6 +1,5 @@
 package io.sluice.node.machine.part;
 
-import io.sluice.node.state.tablet.ExecutedRequestsRow;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Format;
@@ -9,6 +8,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.tablet.ExecutedRequestsRow;
 import io.sluice.node.state.tablet.RepliesRow;
 import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;

@@ -1,16 +1,15 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.machine.relocation.Residences;
-import io.sluice.node.machine.relocation.Routes;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.OutboxRules;
 import io.sluice.node.machine.queue.departure.DeadLetters;
 import io.sluice.node.machine.queue.fifo.FifoArrivals;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.move.Moves;
-import io.sluice.node.model.ResourceId;
+import io.sluice.node.machine.relocation.Residences;
+import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.RedriveId;

@@ -1,8 +1,5 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.machine.queue.move.Moves;
-import io.sluice.node.state.queue.ScheduleTables;
-import io.sluice.node.state.Tx;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
@@ -25,6 +22,7 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.SendKeys;
 import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
 import io.sluice.node.machine.queue.schedule.ScheduleRules;
 import io.sluice.node.machine.queue.standard.Deliveries;
@@ -40,9 +38,11 @@ import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.queue.ScheduleTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -244,7 +244,8 @@ public final class QueueMachine implements KindRules {
     @Override
     public void resume(ResourceId resource, ApplyContext context) {
         Tx tx = context.tx();
-        QueueLedger.of(tx, resource).ifPresent(ledger -> context.level(FifoLedger.levelOf(tx, ledger, context.nowMillis())));
+        QueueLedger.of(tx, resource)
+                .ifPresent(ledger -> context.level(FifoLedger.levelOf(tx, ledger, context.nowMillis())));
         Moves.running(tx, resource)
                 .flatMap(number -> Moves.get(tx, resource, number))
                 .ifPresent(move -> context.moving(resource, Moves.nextMillis(move)));

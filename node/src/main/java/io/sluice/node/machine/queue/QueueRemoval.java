@@ -1,8 +1,5 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.model.Format;
-import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -16,6 +13,8 @@ import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleStore;
 import io.sluice.node.machine.queue.standard.Tenants;
+import io.sluice.node.machine.relocation.Routes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
@@ -23,6 +22,7 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.TenantTables;
+import io.sluice.node.state.tablet.RelocationTables;
 import java.util.Optional;
 import java.util.function.Function;
 

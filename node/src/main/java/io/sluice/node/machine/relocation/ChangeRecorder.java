@@ -1,23 +1,23 @@
 package io.sluice.node.machine.relocation;
 
-import java.util.ArrayList;
-import io.sluice.node.model.Bytes;
-import io.sluice.node.state.tablet.CopyRow;
-import io.sluice.node.state.Keys;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.RowChange;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.tablet.CopyRow;
 import io.sluice.node.state.tablet.OutboxRow;
 import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.tablet.RepliesRow;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.RowChange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import io.sluice.node.state.Table;
-import io.sluice.node.state.Tx;
 
 /**
  * Passes on every access of one entry, and records what it does to the queue that relocates from this tablet. So no
@@ -47,7 +47,8 @@ public final class ChangeRecorder implements Tx {
     /** Empty unless the tablet is the source of a relocation. */
     public static Optional<ChangeRecorder> of(Tx rows) {
         return rows.get(RelocationTables.COPY, new Keys.Only())
-                .map(copy -> new ChangeRecorder(rows, RelocationTables.last(rows).orElseThrow(), copy.scan()));
+                .map(copy ->
+                        new ChangeRecorder(rows, RelocationTables.last(rows).orElseThrow(), copy.scan()));
     }
 
     public long relocation() {

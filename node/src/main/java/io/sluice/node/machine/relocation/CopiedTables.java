@@ -1,23 +1,23 @@
 package io.sluice.node.machine.relocation;
 
-import java.nio.ByteBuffer;
 import io.sluice.node.model.Bytes;
-import io.sluice.node.state.queue.FifoTables;
-import io.sluice.node.state.journal.JournalTables;
-import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Optional;
-import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.RowChange;
-import io.sluice.node.state.queue.ScheduleTables;
-import io.sluice.node.state.queue.SendKeyTables;
-import java.util.stream.Stream;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
-import io.sluice.node.state.queue.TenantTables;
-import io.sluice.node.state.queue.TraceTables;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.journal.JournalTables;
+import io.sluice.node.state.queue.FifoTables;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.queue.ScheduleTables;
+import io.sluice.node.state.queue.SendKeyTables;
+import io.sluice.node.state.queue.TenantTables;
+import io.sluice.node.state.queue.TraceTables;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The tables that hold a queue. Each of their keys begins with its id, so its rows are copied as they are. */
 public final class CopiedTables {
@@ -53,7 +53,9 @@ public final class CopiedTables {
     }
 
     public static List<RowChange> heads(View view, ResourceId queue) {
-        return HEADS.stream().flatMap(table -> head(view, table, queue).stream()).toList();
+        return HEADS.stream()
+                .flatMap(table -> head(view, table, queue).stream())
+                .toList();
     }
 
     /** Makes a change on the target. It overwrites, because a row may come twice. */
@@ -84,7 +86,8 @@ public final class CopiedTables {
 
     static <K extends Comparable<K>> K firstKey(Table<K, ?> table, ResourceId queue) {
         int length = table.keys().equals(Keys.TEXT_IN) ? Long.BYTES : NUMBERS_BYTES;
-        return table.keys().decode(ByteBuffer.allocate(length).putLong(queue.value()).array());
+        return table.keys()
+                .decode(ByteBuffer.allocate(length).putLong(queue.value()).array());
     }
 
     static <K extends Comparable<K>> K endKey(Table<K, ?> table, ResourceId queue) {
@@ -102,7 +105,8 @@ public final class CopiedTables {
         switch (change.kind()) {
             case PUT -> tx.put(table, key, table.rows().decode(change.value().array()));
             case DELETE -> tx.delete(table, key);
-            case DELETE_RANGE -> tx.deleteRange(table, key, table.keys().decode(change.value().array()));
+            case DELETE_RANGE ->
+                tx.deleteRange(table, key, table.keys().decode(change.value().array()));
         }
     }
 

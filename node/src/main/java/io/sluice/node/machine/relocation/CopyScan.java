@@ -1,23 +1,23 @@
 package io.sluice.node.machine.relocation;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.function.BiFunction;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.RowChange;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.CopyRow;
 import io.sluice.node.state.tablet.ExecutedRequestsRow;
 import io.sluice.node.state.tablet.FormatRow;
-import io.sluice.node.state.Keys;
-import io.sluice.node.model.Limits;
+import io.sluice.node.state.tablet.RepliesRow;
+import io.sluice.node.state.tablet.TabletTables;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
-import io.sluice.node.state.tablet.RepliesRow;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.RowChange;
-import io.sluice.node.state.Table;
-import io.sluice.node.state.tablet.TabletTables;
-import io.sluice.node.state.View;
 
 /**
  * One step through what a relocating queue had before: its rows, then the kept replies to its calls, then the hashes of
@@ -81,7 +81,8 @@ public final class CopyScan {
     /** Whether the scan will still come to a row of the queue, whose table has this position. */
     static boolean isAhead(CopyRow.Scan scan, int table, Bytes key) {
         return table > scan.table()
-                || (table == scan.table() && Arrays.compareUnsigned(key.array(), scan.key().array()) >= 0);
+                || (table == scan.table()
+                        && Arrays.compareUnsigned(key.array(), scan.key().array()) >= 0);
     }
 
     /** Whether the scan leaves the replies of new entries out. */

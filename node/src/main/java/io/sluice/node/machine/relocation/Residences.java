@@ -1,22 +1,22 @@
 package io.sluice.node.machine.relocation;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.state.Keys;
-import io.sluice.node.model.queue.MessageOrigin;
-import java.util.Optional;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.Residence;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.command.Reply;
-import io.sluice.node.model.Residence;
 import io.sluice.node.state.tablet.ResidenceRow;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.state.View;
+import java.util.Optional;
 
 /** Tells whether this tablet serves a queue now: it may have left, or be busy with its relocation. */
 public final class Residences {
@@ -45,8 +45,8 @@ public final class Residences {
     /** Why a query must not be answered here. The rows are current until the queue is offered to its target. */
     public static Optional<Reply> refusal(View view, Query query) {
         return query.addressee()
-                .flatMap(queue -> RelocationTables.last(view)
-                        .flatMap(last -> refusal(view, last, queue, Long.MAX_VALUE - 1)));
+                .flatMap(queue ->
+                        RelocationTables.last(view).flatMap(last -> refusal(view, last, queue, Long.MAX_VALUE - 1)));
     }
 
     /** Whether a queue of this tablet takes a message of another queue now. */

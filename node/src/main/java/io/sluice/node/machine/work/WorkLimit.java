@@ -1,8 +1,8 @@
 package io.sluice.node.machine.work;
 
-import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
@@ -58,7 +58,9 @@ public record WorkLimit(long rows, long rangesDeleted, long bytes) {
             return move.sequences().size();
         } else if (command instanceof TabletCommand.Accept accept) {
             return accept.messages().stream()
-                    .mapToInt(message -> message instanceof OutboxMessage.CopyPart part ? part.changes().size() : 1)
+                    .mapToInt(message -> message instanceof OutboxMessage.CopyPart part
+                            ? part.changes().size()
+                            : 1)
                     .sum();
         } else if (command instanceof TabletCommand.Settle settle) {
             return settle.count();

@@ -3,8 +3,8 @@ package io.sluice.node.model.catalog;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
-import java.util.stream.Stream;
 import io.sluice.node.model.TabletId;
+import java.util.stream.Stream;
 
 /**
  * The way of a queue from one tablet to another, as the catalog knows it. A cluster runs one at a time.
@@ -44,7 +44,10 @@ public record Relocation(
         }
 
         public static State of(int number) {
-            return Stream.of(values()).filter(state -> state.number == number).findFirst().orElseThrow();
+            return Stream.of(values())
+                    .filter(state -> state.number == number)
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 

@@ -1,7 +1,5 @@
 package io.sluice.node.state.catalog;
 
-import io.sluice.node.model.catalog.Relocation;
-import io.sluice.record.v1.RelocationRecord;
 import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.ValueCodec;
@@ -9,6 +7,7 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.quota.AccountState;
 import io.sluice.record.v1.AccessKeyRecord;
 import io.sluice.record.v1.AccountRecord;
@@ -20,6 +19,7 @@ import io.sluice.record.v1.MembershipRecord;
 import io.sluice.record.v1.NameRecord;
 import io.sluice.record.v1.NodeRecord;
 import io.sluice.record.v1.PlacementRecord;
+import io.sluice.record.v1.RelocationRecord;
 import io.sluice.record.v1.SourceLinkRecord;
 import io.sluice.record.v1.TabletRecord;
 

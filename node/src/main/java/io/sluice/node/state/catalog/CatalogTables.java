@@ -1,6 +1,5 @@
 package io.sluice.node.state.catalog;
 
-import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Epochs;
 import io.sluice.node.model.ResourceName;
@@ -9,6 +8,7 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
@@ -123,7 +123,7 @@ public final class CatalogTables {
             RESTORE_PAUSE,
             ACCOUNTS,
             COUNTED_RESOURCES,
- RELOCATION);
+            RELOCATION);
 
     private CatalogTables() {}
 

@@ -1,8 +1,8 @@
 package io.sluice.node.state.tablet;
 
 import io.sluice.node.model.Bytes;
-import java.util.List;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 
 /**
  * Progress of a relocation on its source.

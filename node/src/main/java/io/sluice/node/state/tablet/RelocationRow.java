@@ -35,7 +35,10 @@ public record RelocationRow(
         }
 
         public static Stage of(int number) {
-            return Stream.of(values()).filter(stage -> stage.number == number).findFirst().orElseThrow();
+            return Stream.of(values())
+                    .filter(stage -> stage.number == number)
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 

@@ -1,14 +1,14 @@
 package io.sluice.node.state.tablet;
 
 import io.sluice.node.state.Keys;
-import java.util.List;
-import java.util.Optional;
 import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import java.util.List;
+import java.util.Optional;
 
 /** The tables in which data tablets keep track of relocations. {@link TableId} describes each. */
 public final class RelocationTables {

@@ -1,11 +1,11 @@
 package io.sluice.node.state.tablet;
 
-import java.util.Optional;
-import io.sluice.node.model.ResourceId;
 import io.sluice.codegen.Proto;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import java.util.List;
+import java.util.Optional;
 
 /** Replies of one log entry, kept for retries. */
 public record RepliesRow(long millis, List<Kept> replies) {
@@ -22,7 +22,9 @@ public record RepliesRow(long millis, List<Kept> replies) {
      * @param addressee that of the command, whose relocation takes the reply along; absent in earlier formats
      */
     public record Kept(
-            @Proto(value = "request_", inline = true) RequestId requestId, Reply reply, Optional<ResourceId> addressee) {}
+            @Proto(value = "request_", inline = true) RequestId requestId,
+            Reply reply,
+            Optional<ResourceId> addressee) {}
 
     int heapBytes() {
         int bytes = 64;

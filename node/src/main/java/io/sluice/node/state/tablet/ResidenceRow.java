@@ -1,7 +1,7 @@
 package io.sluice.node.state.tablet;
 
-import java.util.Optional;
 import io.sluice.node.model.TabletId;
+import java.util.Optional;
 
 /**
  * What the last relocation of a queue has done on this tablet.

@@ -1,8 +1,8 @@
 package io.sluice.node.state.tablet;
 
-import java.util.List;
 import io.sluice.node.model.Residence;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 
 /**
  * The ways that messages take from one queue to another, oldest first. Only the last leg can be empty: it is then the

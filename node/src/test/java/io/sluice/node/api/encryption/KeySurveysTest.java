@@ -1,35 +1,35 @@
 package io.sluice.node.api.encryption;
 
-import java.util.ArrayDeque;
-import io.sluice.node.model.Bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import java.util.Collections;
 import io.sluice.node.command.Command;
-import java.util.concurrent.CompletableFuture;
-import java.util.Deque;
-import io.sluice.node.model.catalog.EncryptionKeys;
-import io.sluice.node.model.Format;
-import io.sluice.node.model.catalog.KnownTablet;
-import java.util.List;
-import io.sluice.node.model.NodeId;
-import java.util.Optional;
-import java.util.OptionalLong;
-import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TabletReply;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
+import io.sluice.node.model.catalog.EncryptionKeys;
+import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.Relocation;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 
 final class KeySurveysTest {
     private static final CatalogReply.Cluster CLUSTER = new CatalogReply.Cluster(
@@ -50,7 +50,8 @@ final class KeySurveysTest {
     /** Its rows could have passed from a tablet that was still to be read to one that was done. */
     @Test
     void aSurveyDuringWhichAQueueHasRelocatedDoesNotCount() {
-        relocations.addAll(List.of(relocation(1, Relocation.State.COMPLETED), relocation(2, Relocation.State.COMPLETED)));
+        relocations.addAll(
+                List.of(relocation(1, Relocation.State.COMPLETED), relocation(2, Relocation.State.COMPLETED)));
         assertThatThrownBy(() -> surveys.complete(CLUSTER)).hasMessageContaining("begins again");
 
         relocations.add(relocation(3, Relocation.State.RUNNING));

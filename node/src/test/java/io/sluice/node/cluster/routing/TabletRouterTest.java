@@ -1,15 +1,5 @@
 package io.sluice.node.cluster.routing;
 
-import io.sluice.node.model.Bytes;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.sluice.node.model.DeliveryBatch;
-import io.sluice.node.model.DeliveryTarget;
-import io.sluice.node.command.QueueQuery;
-import io.sluice.node.command.RejectionCode;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.ResourceKind;
-import io.sluice.node.model.ResourceName;
-import io.sluice.node.command.TabletCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.HashedWheelTimer;
@@ -23,12 +13,21 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.NodeAddress;
@@ -43,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -281,7 +281,9 @@ final class TabletRouterTest {
             assertThat(tablets.asked).containsExactly(1, 1, 2);
 
             assertThat(router.query(Relocating.SOURCE, peek, deadlineNanos)).isCompleted();
-            assertThat(tablets.asked).as("the former tablet is not needed again").containsExactly(1, 1, 2, 2);
+            assertThat(tablets.asked)
+                    .as("the former tablet is not needed again")
+                    .containsExactly(1, 1, 2, 2);
         } finally {
             timer.stop();
         }

@@ -1,59 +1,59 @@
 package io.sluice.node.machine.assembly;
 
-import java.util.ArrayList;
-import io.sluice.node.model.Bytes;
-import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.CatalogQuery;
-import io.sluice.node.command.CatalogReply;
-import io.sluice.node.model.catalog.ClusterMember;
-import io.sluice.node.command.Command;
-import java.util.function.Consumer;
-import io.sluice.node.machine.relocation.CopiedTables;
-import io.sluice.node.command.Entry;
-import java.util.function.Function;
-import io.sluice.node.state.Keys;
-import java.util.List;
-import io.sluice.node.machine.Machine;
-import java.util.Map;
-import io.sluice.node.model.catalog.Membership;
-import io.sluice.node.fixture.MemoryStore;
-import io.sluice.node.model.catalog.NodeAddress;
-import io.sluice.node.model.NodeId;
-import java.util.Optional;
-import java.util.OptionalLong;
-import io.sluice.node.machine.part.Outbox;
-import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.model.queue.Outgoing;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueReply;
-import io.sluice.node.state.queue.QueueTables;
-import java.util.Random;
-import io.sluice.node.state.tablet.RelocationRow;
-import io.sluice.node.state.tablet.RelocationTables;
-import io.sluice.node.command.Reply;
-import io.sluice.node.model.RequestId;
-import io.sluice.node.model.Residence;
-import io.sluice.node.machine.relocation.Residences;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.ResourceKind;
-import io.sluice.node.model.ResourceName;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.command.TabletQuery;
-import io.sluice.node.command.TabletReply;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import io.sluice.node.state.Tx;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.sluice.node.state.View;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Entry;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.fixture.MemoryStore;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.machine.relocation.CopiedTables;
+import io.sluice.node.machine.relocation.Residences;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.Residence;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.ClusterMember;
+import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.tablet.RelocationRow;
+import io.sluice.node.state.tablet.RelocationTables;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A queue relocates back and forth while it takes sends and another queue's dead letters, and has dead letters of its
@@ -100,7 +100,10 @@ final class RelocationCutsTest {
             for (int number = 0; number < TABLETS; number++) {
                 int cut = point + random.nextInt(skew);
                 List<Logged> log = live.get(number).log;
-                restored.get(number).replay(log, log.stream().filter(one -> one.moment <= cut).count());
+                restored.get(number)
+                        .replay(
+                                log,
+                                log.stream().filter(one -> one.moment <= cut).count());
                 restored.get(number).read(RelocationTables::last).ifPresent(row -> stagesCut.add(row.stage()));
             }
             restore(restored, live);
@@ -108,7 +111,8 @@ final class RelocationCutsTest {
             assertOneQueue(restored);
             relocate(restored, new TabletId(1 + home(restored).value() % 3), random);
             assertOneQueue(restored);
-            assertThat(bodies(restored)).containsAll(Maps.filterValues(sent, at -> at <= point).keySet());
+            assertThat(bodies(restored))
+                    .containsAll(Maps.filterValues(sent, at -> at <= point).keySet());
         }
         assertThat(stagesCut).containsOnly(RelocationRow.Stage.values());
     }
@@ -131,12 +135,10 @@ final class RelocationCutsTest {
         List<String> refusals = new ArrayList<>();
         for (int number = 0; number < TABLETS; number++) {
             TabletId tablet = new TabletId(number);
-            live.get(number).log.stream()
-                    .skip(restored.get(number).log.size())
-                    .forEach(logged -> {
-cuts.completeDelivery(tablet, logged.command);
-refusals.addAll(cuts.refusals(tablet, logged.command));
-});
+            live.get(number).log.stream().skip(restored.get(number).log.size()).forEach(logged -> {
+                cuts.completeDelivery(tablet, logged.command);
+                refusals.addAll(cuts.refusals(tablet, logged.command));
+            });
         }
         refusals.forEach(cuts::rememberRefusal);
         cuts.dropUnnamed();
@@ -149,10 +151,13 @@ refusals.addAll(cuts.refusals(tablet, logged.command));
 
     private static void assertOneQueue(List<Tablet> tablets) {
         Tablet home = tablets.get(home(tablets).value());
-        assertThat(home.<Boolean>read(view -> CopiedTables.hasQueue(view, QUEUE))).isTrue();
-        assertThat(home.<Long>read(view -> Residences.relocationOf(view, QUEUE))).isEqualTo(placed(tablets, QUEUE).relocation());
+        assertThat(home.<Boolean>read(view -> CopiedTables.hasQueue(view, QUEUE)))
+                .isTrue();
+        assertThat(home.<Long>read(view -> Residences.relocationOf(view, QUEUE)))
+                .isEqualTo(placed(tablets, QUEUE).relocation());
         assertThat(tablets).filteredOn(tablet -> tablet != home).allSatisfy(other -> {
-            assertThat(other.<Boolean>read(view -> CopiedTables.hasQueue(view, QUEUE))).isFalse();
+            assertThat(other.<Boolean>read(view -> CopiedTables.hasQueue(view, QUEUE)))
+                    .isFalse();
             assertThat(other.bodies(QUEUE)).isEmpty();
         });
     }
@@ -166,12 +171,13 @@ refusals.addAll(cuts.refusals(tablet, logged.command));
             catalog.apply(new CatalogCommand.Reserve(new ResourceName(ResourceKind.QUEUE, "0", queue.toString())));
             catalog.apply(new CatalogCommand.Activate(queue));
             ResourceId next = queue.equals(FEEDER) ? QUEUE : DEAD;
-            tablets.get(tablet.value()).apply(new QueueCommand.Create(
-                    queue,
-                    queue.toString(),
-                    new TreeMap<>(Map.of("RedrivePolicy", "{}")),
-                    new TreeMap<>(),
-                    Optional.of(new QueueCommand.Redrive(next, new TabletId(1), 1, next.toString()))));
+            tablets.get(tablet.value())
+                    .apply(new QueueCommand.Create(
+                            queue,
+                            queue.toString(),
+                            new TreeMap<>(Map.of("RedrivePolicy", "{}")),
+                            new TreeMap<>(),
+                            Optional.of(new QueueCommand.Redrive(next, new TabletId(1), 1, next.toString()))));
         }
         catalog.apply(new CatalogCommand.ConfirmReplica(new TabletId(2), NODE));
     }
@@ -179,9 +185,13 @@ refusals.addAll(cuts.refusals(tablet, logged.command));
     /** Takes the steps of {@code RelocationDuty}, under load. */
     private void relocate(List<Tablet> tablets, TabletId target, Random random) {
         var begin = new CatalogCommand.BeginRelocation(QUEUE, false, Optional.of(target), OptionalLong.of(0));
-        Relocation begun = ((CatalogReply.LastRelocation) tablets.getFirst().run(begin)).relocation().orElseThrow();
+        Relocation begun = ((CatalogReply.LastRelocation) tablets.getFirst().run(begin))
+                .relocation()
+                .orElseThrow();
         var relocate = new TabletCommand.Relocate(begun.number(), QUEUE, target);
-        while (((TabletReply.RelocationStatus) tablets.get(begun.source().value()).run(relocate)).running()) {
+        while (((TabletReply.RelocationStatus)
+                        tablets.get(begun.source().value()).run(relocate))
+                .running()) {
             work(tablets, random);
         }
         tablets.getFirst().apply(new CatalogCommand.EndRelocation(begun.number(), Optional.of(target), ""));
@@ -221,7 +231,8 @@ refusals.addAll(cuts.refusals(tablet, logged.command));
                             sequence, message.to(), now.tablet(), Residence.after(now.relocation())));
                 }
             }
-            sender.apply(new TabletCommand.Settle(to, batch.first(), batch.messages().size(), accepted.refused(), followed));
+            sender.apply(
+                    new TabletCommand.Settle(to, batch.first(), batch.messages().size(), accepted.refused(), followed));
         }
     }
 
@@ -231,7 +242,8 @@ refusals.addAll(cuts.refusals(tablet, logged.command));
             List.of(QUEUE, DEAD, FEEDER).forEach(queue -> bodies.addAll(tablet.bodies(queue)));
             for (TabletId to : tablet.read(Outbox::destinations)) {
                 var all = new TabletQuery.Outbox(to, Integer.MAX_VALUE, Integer.MAX_VALUE);
-                for (OutboxMessage waiting : tablet.read(view -> Outbox.front(view, all)).messages()) {
+                for (OutboxMessage waiting :
+                        tablet.read(view -> Outbox.front(view, all)).messages()) {
                     if (waiting instanceof OutboxMessage.Message message) {
                         bodies.add(text(message.snapshot().payload()));
                     }
@@ -279,14 +291,17 @@ refusals.addAll(cuts.refusals(tablet, logged.command));
 
         List<String> bodies(ResourceId queue) {
             return keys(QueueTables.MESSAGES, new Keys.InResource(queue, 0), new Keys.InResource(queue, -1L)).stream()
-                    .map(key -> text(get(QueueTables.MESSAGES, key).orElseThrow().payload()))
+                    .map(key ->
+                            text(get(QueueTables.MESSAGES, key).orElseThrow().payload()))
                     .toList();
         }
 
         private Reply run(Logged logged) {
             log.add(logged);
             Entry entry = new Entry(logged.moment, List.of(new Entry.Item(RequestId.NONE, logged.command)));
-            return store.write(tx -> machine.apply(tx, 1, log.size(), entry)).replies().getFirst();
+            return store.write(tx -> machine.apply(tx, 1, log.size(), entry))
+                    .replies()
+                    .getFirst();
         }
 
         @Override

@@ -131,8 +131,8 @@ public final class DeadLetters {
                 .ifPresent(row -> {
                     context.tx().put(QueueTables.REDRIVES, key, row.to(replacement, tablet));
                     if (!replacement.equals(target)) {
-context.send(TabletId.CATALOG, new OutboxMessage.Link(queue, replacement));
-}
+                        context.send(TabletId.CATALOG, new OutboxMessage.Link(queue, replacement));
+                    }
                 });
     }
 }

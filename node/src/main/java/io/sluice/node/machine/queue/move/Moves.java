@@ -1,6 +1,5 @@
 package io.sluice.node.machine.queue.move;
 
-import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
@@ -11,6 +10,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.relocation.Routes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
