@@ -68,7 +68,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
     }
 
     /** Only tells why there is no such verb. */
-    @Command(name = "relocate", hidden = true)
+    @Command(name = "relocate", hidden = true, mixinStandardHelpOptions = true)
     static final class Relocate implements Runnable {
         @Unmatched
         @SuppressWarnings("unused") // so that picocli accepts any arguments
