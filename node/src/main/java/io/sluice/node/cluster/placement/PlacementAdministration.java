@@ -11,6 +11,7 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
@@ -75,8 +76,16 @@ public record PlacementAdministration(PlacementCatalog catalog, StatusPoll statu
 
     /** Tells what a lost tablet held, and gives it up if that is confirmed. */
     public CompletableFuture<CatalogReply.Names> abandon(TabletId tablet, boolean confirmed, long deadlineNanos) {
+        return new RelocationCatalog(catalog.router())
+                .last(deadlineNanos)
+                .thenCompose(relocation -> abandon(tablet, confirmed, relocation, deadlineNanos));
+    }
+
+    private CompletableFuture<CatalogReply.Names> abandon(
+            TabletId tablet, boolean confirmed, Optional<Relocation> relocation, long deadlineNanos) {
         BiFunction<CatalogReply.Cluster, PlacementChanges, CatalogCommand> decision = (cluster, now) -> {
             CatalogCommand command = now.abandon(tablet);
+            relocation.ifPresent(last -> now.checkAbandonment(tablet, last));
             return confirmed ? command : new CatalogCommand.SetPlacement(cluster.placement(), 0);
         };
         return catalog.router()

@@ -9,6 +9,7 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.catalog.ReplicaSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,16 @@ record PlacementChanges(Layout layout) {
         require(!voters.isEmpty(), "no node can take a replica of " + tablet);
         return new CatalogCommand.AbandonTablet(
                 placement.epoch(), new ReplicaSet(tablet, lost.epoch() + 1, voters, voters, List.of()));
+    }
+
+    /** Refuses to give up the source of a relocation while nobody can tell whether its target has the queue. */
+    void checkAbandonment(TabletId tablet, Relocation last) {
+        require(
+                !(last.isActive()
+                        && last.source().equals(tablet)
+                        && layout.placement().unavailable().contains(last.target())),
+                "queue " + last.name().name() + " may have relocated to " + last.target()
+                        + ", which has no leader either; start that tablet's nodes, or abandon it first");
     }
 
     private boolean isHeldByMajority(TabletId tablet, List<PeerId> voters) {

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.node.model.PeerId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.sim.Seeds;
 import java.util.Collections;
@@ -107,6 +111,22 @@ final class PlannerTest {
         nodes.health.put(peer(2), NodeView.Health.SILENT);
 
         assertThat(changes(nodes).abandon(FIRST).set().voters()).containsExactly(peer(3), peer(4), peer(5));
+    }
+
+    /** Callers would be told that the queue is missing, although the target may have it. */
+    @Test
+    void theSourceOfARelocationIsNotAbandonedWhileItsTargetIsDown() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "", "");
+        TabletId target = new TabletId(2);
+        ResourceName name = new ResourceName(ResourceKind.QUEUE, "0", "q");
+        Relocation running = new Relocation(1, new ResourceId(1), name, FIRST, target, 0, Relocation.State.RUNNING, "");
+        changes(nodes).checkAbandonment(FIRST, running);
+        nodes.placement = nodes.placement.withUnavailable(List.of(FIRST, target));
+
+        assertThatThrownBy(() -> changes(nodes).checkAbandonment(FIRST, running))
+                .hasMessageContaining("abandon it first");
+        changes(nodes).checkAbandonment(target, running);
+        changes(nodes).checkAbandonment(FIRST, running.in(Relocation.State.COMPLETED, ""));
     }
 
     @Test
