@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the packages and runs them outside the checkout. {@code InstallTest} does that for the tar. */
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class PackagesTest {
     private static final Path TESTS = ForeignClient.root().resolve("src/test");
 
-    @TempDir
+    /** Has the logs of the pods. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path packages;
 
     @BeforeAll

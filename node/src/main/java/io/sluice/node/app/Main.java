@@ -6,6 +6,7 @@ import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.recovery.LastCopy;
 import io.sluice.node.cluster.peer.FormerMembers;
+import io.sluice.node.cluster.peer.HostCache;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.storage.file.StoreFailure;
 import java.io.FileDescriptor;
@@ -33,6 +34,7 @@ public final class Main {
     /** Exits with 0 or 143 (SIGTERM) after an orderly shutdown, otherwise with an {@link ExitCode}. */
     public static void main(String[] args) {
         NettyPools.configure();
+        HostCache.configure();
         // Not System.out, which hides the failure of a write from the log.
         Optional<Integer> code = run(System.getenv(), new FileOutputStream(FileDescriptor.out), System.err, args);
         if (code.isPresent()) {
