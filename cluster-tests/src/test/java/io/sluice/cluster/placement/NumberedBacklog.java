@@ -57,8 +57,9 @@ final class NumberedBacklog {
         client.queues().sendBatch(queue, batch).requireSuccess();
     }
 
-    /** Receives all messages: each must be there once, unchanged. */
+    /** Receives and deletes all messages: each must be there once, unchanged. */
     void assertWhole() {
+        assertThat(Topics.depth(client, queue)).isEqualTo(sent.get());
         Set<Integer> seen = ConcurrentHashMap.newKeySet();
         inParallel(() -> {
             for (List<ReceivedMessage> some = receive(); !some.isEmpty(); some = receive()) {
@@ -68,9 +69,14 @@ final class NumberedBacklog {
                     assertThat(message.body()).isEqualTo(body(number, Integer.parseInt(words[1])));
                     assertThat(seen.add(number)).as("%d is there once", number).isTrue();
                 }
+                client.queues()
+                        .deleteBatch(
+                                queue,
+                                some.stream().map(ReceivedMessage::receipt).toList())
+                        .requireSuccess();
             }
         });
-        assertThat(List.of(seen.size(), Topics.depth(client, queue))).containsOnly(sent.get());
+        assertThat(seen.size()).isEqualTo(sent.get());
     }
 
     private List<ReceivedMessage> receive() {

@@ -168,6 +168,7 @@ final class RelocationFaultsTest {
         interrupt("interrupted", relocations::cancel);
         backlog.assertWhole();
 
+        backlog.fill(BACKLOG, BODY_BYTES);
         interrupt("interrupted", client.queues()::deleteQueue);
         assertThat(client.queues().listQueues("interrupted")).isEmpty();
         client.queues().createQueue("interrupted");
