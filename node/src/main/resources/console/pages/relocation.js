@@ -87,7 +87,7 @@ const relocate = ({ name, arn }, options) =>
   action('Relocate', {
     title: `Relocate ${name}`,
     fields: { to: { label: 'To', options } },
-    effect: (_, { to }) => `Its messages will be copied to ${options[to]}. Sends and receives go on.`,
+    effect: (_, { to }) => `Its messages will be copied to ${options[to]}. Calls go on, but may be slower.`,
     run: async ({ to }) => {
       const target = to.startsWith('t') ? { tabletId: Number(to.slice(1)) } : { [to]: true };
       const { relocation } = await call('Placement/RelocateQueue', { queue: arn, ...target });
