@@ -37,11 +37,14 @@ public final class KeySurveys {
         if (survey == null
                 || !keys.equals(cluster.encryptionKeys())
                 || System.nanoTime() - usedNanos > IDLE_NANOS_MAX) {
+            relocation = lastRelocation();
+            if (relocation.filter(Relocation::isActive).isPresent()) {
+                throw waitForRelocation();
+            }
             survey = new KeySurvey(
                     router, cluster.tablets().stream().map(KnownTablet::tablet).toList());
             running = survey;
             keys = cluster.encryptionKeys();
-            relocation = lastRelocation();
         }
         usedNanos = System.nanoTime();
         if (!survey.advance(usedNanos + STEP_NANOS)) {
@@ -51,13 +54,19 @@ public final class KeySurveys {
         }
         running = null;
         // A relocation takes rows from a tablet that was still to be read to one that is done, even in both passes.
-        if (relocation.filter(Relocation::isActive).isPresent() || !relocation.equals(lastRelocation())) {
-            LockSupport.parkNanos(RELOCATION_PAUSE_NANOS);
-            throw new ApiFailure(
-                    ErrorShape.SEARCH_IN_PROGRESS,
-                    "A queue is relocating, so the search for uses of keys begins again. Repeat the call to go on.");
+        if (!relocation.equals(lastRelocation())) {
+            throw waitForRelocation();
         }
         return survey;
+    }
+
+    /** The pause keeps a caller that repeats at once from spinning. */
+    private ApiFailure waitForRelocation() {
+        running = null;
+        LockSupport.parkNanos(RELOCATION_PAUSE_NANOS);
+        return new ApiFailure(
+                ErrorShape.SEARCH_IN_PROGRESS,
+                "The search for uses of keys begins again when no queue is relocating. Repeat the call to go on.");
     }
 
     private Optional<Relocation> lastRelocation() {

@@ -4,6 +4,7 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.leader.LeaderContext;
@@ -12,9 +13,11 @@ import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.browse.MoveState;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Advances the moves out of the resources of one led tablet by proposing each step when it is due. The state machine
@@ -56,8 +59,12 @@ public final class MoveRunner implements TimedDuty.Step {
 
     /** Without a running move, a step only tells this leader that there is none. */
     private CompletableFuture<Boolean> isPermitted(ResourceId resource, QueuePermissions ready) {
-        return context.read(new QueueQuery.ListMoves(resource), QueueReply.Moves.class).stream()
-                .flatMap(listed -> listed.moves().stream())
+        Optional<Reply> read = context.read(new QueueQuery.ListMoves(resource), Reply.class);
+        if (read.equals(Optional.of(new Reply.Rejected(RejectionCode.RELOCATING)))) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return read.stream()
+                .flatMap(reply -> reply instanceof QueueReply.Moves listed ? listed.moves().stream() : Stream.empty())
                 .filter(move -> move.state() == MoveState.RUNNING)
                 .findFirst()
                 .map(move -> ready.mayMove(context.tablet(), resource, move))
