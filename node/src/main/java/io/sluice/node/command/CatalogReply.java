@@ -29,7 +29,7 @@ public sealed interface CatalogReply extends Reply {
      *
      * @param defaultLimits of a queue that is being created: those that its account gives to new queues
      * @param relocation number of the one that has brought it to its tablet; 0 for none
-     * @param relocating only told to queries
+     * @param relocatingTo the target of its running relocation; only told to queries
      */
     record Placed(
             ResourceId resource,
@@ -37,10 +37,10 @@ public sealed interface CatalogReply extends Reply {
             boolean active,
             @Proto(absent = "NONE") QueueLimits defaultLimits,
             long relocation,
-            boolean relocating)
+            Optional<TabletId> relocatingTo)
             implements CatalogReply {
         public Placed(ResourceId resource, TabletId tablet, boolean active, QueueLimits defaultLimits) {
-            this(resource, tablet, active, defaultLimits, 0, false);
+            this(resource, tablet, active, defaultLimits, 0, Optional.empty());
         }
 
         public Placed(ResourceId resource, TabletId tablet, boolean active) {
@@ -77,7 +77,7 @@ public sealed interface CatalogReply extends Reply {
     record Member(NodeId node, boolean draining) {}
 
     /** A retired resource and a tablet that may still have rows of it. All its tablets are listed together. */
-    @Proto(unused = {"active", "default_limits", "relocation", "relocating"})
+    @Proto(unused = {"active", "default_limits", "relocation", "relocating_to"})
     record Retired(ResourceId resource, TabletId tablet) {}
 
     /**

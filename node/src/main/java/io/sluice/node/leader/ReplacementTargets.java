@@ -89,7 +89,7 @@ final class ReplacementTargets {
             return Optional.of(new Replacement(
                     sequence, placed.resource(), placed.tablet(), Residence.after(placed.relocation())));
         }
-        if (placed.relocating()) {
+        if (placed.relocatingTo().isPresent()) {
             throw ProposeFailure.unknown("the catalog does not know yet where a queue went");
         }
         // The queue still has its name in the catalog while it is being deleted.

@@ -27,8 +27,11 @@ final class CopyStep {
     /** Calls wait for so long at most, unless the target makes progress or has been offered the queue. */
     private static final long HELD_MILLIS_MAX = 2_000;
 
-    /** Calls wait while the target is further behind, or a flooded queue would outrun its copy. */
-    private static final long BACKLOG_BYTES_MAX = 2 << 20;
+    /** Calls wait while the debt is larger, or a flooded queue would outrun its copy. */
+    private static final long DEBT_BYTES_MAX = 2 << 20;
+
+    /** More debt is forgiven, so that calls never wait long. The queue closes only with less than this to deliver. */
+    private static final long BEHIND_BYTES_MAX = 2 * DEBT_BYTES_MAX;
 
     private final ApplyContext context;
     private final RelocationRow before;
@@ -41,7 +44,7 @@ final class CopyStep {
     private long heldUntilMillis;
     private long parts;
     private long waitingBytes;
-    private long unscannedBytes;
+    private long debtBytes;
 
     CopyStep(ApplyContext context, RelocationRow row, CopyRow copy) {
         this.context = context;
@@ -54,7 +57,7 @@ final class CopyStep {
         heldUntilMillis = row.heldUntilMillis();
         parts = row.parts();
         waitingBytes = copy.backlog().waitingBytes();
-        unscannedBytes = copy.backlog().unscannedBytes();
+        debtBytes = copy.backlog().debtBytes();
         settledMillis = copy.backlog().settledMillis();
     }
 
@@ -78,17 +81,23 @@ final class CopyStep {
                 && unsettled(context.tx(), sent.values()).isEmpty()) {
             offer();
         }
+        // Once all rows are scanned, the target lacks only what waits in the outbox.
+        debtBytes = CopyScan.hasReachedReplies(scan) ? Math.min(debtBytes, waitingBytes) : debtBytes;
         if (stage == RelocationRow.Stage.COPYING) {
-            boolean behind = Math.max(waitingBytes, unscannedBytes) > BACKLOG_BYTES_MAX;
-            heldUntilMillis = behind ? settledMillis + HELD_MILLIS_MAX : 0;
+            heldUntilMillis = debtBytes > DEBT_BYTES_MAX ? settledMillis + HELD_MILLIS_MAX : 0;
         }
         store();
     }
 
     private void sendChanges(ChangeRecorder recorder) {
         recorder.sent().forEach(this::mark);
-        unscannedBytes += recorder.unscannedBytes();
         List<RowChange> changes = recorder.changes();
+        // What is written while the target takes nothing is not held against later calls.
+        if (context.nowMillis() < settledMillis + HELD_MILLIS_MAX) {
+            long written = recorder.unscannedBytes()
+                    + changes.stream().mapToLong(RowChange::bytes).sum();
+            debtBytes = Math.min(debtBytes + written, BEHIND_BYTES_MAX);
+        }
         if (!changes.isEmpty()) {
             send(changes);
         }
@@ -107,19 +116,23 @@ final class CopyStep {
 
     private void scanOrClose() {
         if (CopyScan.hasEnded(scan)) {
-            stage = RelocationRow.Stage.CLOSED;
-            heldUntilMillis = context.nowMillis() + HELD_MILLIS_MAX;
+            closeIfCaughtUp();
         } else if (!CopyScan.awaitsOldReplies(context.tx(), scan)) {
             CopyScan step = new CopyScan(
                     context.tx(), before.resource(), scan, context.moment().index());
-            long bytesBefore = waitingBytes;
             // Even an empty part is sent, because its settlement starts the next step.
             send(step.changes());
             scan = step.position();
-            unscannedBytes = CopyScan.hasReachedReplies(scan)
-                    ? 0
-                    : Math.max(0, unscannedBytes - (waitingBytes - bytesBefore) / 2);
             awaited = CopyScan.hasEnded(scan) ? List.copyOf(sent.values()) : List.of(lastMark(target));
+        }
+    }
+
+    /** The empty part shows that the target still answers. An offer to one that does not could not be taken back. */
+    private void closeIfCaughtUp() {
+        if (waitingBytes <= BEHIND_BYTES_MAX) {
+            stage = RelocationRow.Stage.CLOSED;
+            heldUntilMillis = context.nowMillis() + HELD_MILLIS_MAX;
+            send(List.of());
         }
     }
 
@@ -164,7 +177,7 @@ final class CopyStep {
     private void store() {
         RelocationTables.putLast(
                 context.tx(), new RelocationRow(before.number(), before.resource(), stage, parts, heldUntilMillis, ""));
-        var backlog = new CopyRow.Backlog(waitingBytes, unscannedBytes, settledMillis);
+        var backlog = new CopyRow.Backlog(waitingBytes, debtBytes, settledMillis);
         context.tx()
                 .put(
                         RelocationTables.COPY,

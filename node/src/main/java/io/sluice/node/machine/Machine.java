@@ -48,6 +48,11 @@ public interface Machine {
         return false;
     }
 
+    /** Whether a command would be told to wait for a relocation, as of the last entry; callable from any thread. */
+    default boolean mustWait(Command command, long clockMillis) {
+        return false;
+    }
+
     /** Format in force, see {@link Format}; callable from any thread. */
     default int format() {
         return Format.NEWEST;

@@ -143,12 +143,10 @@ final class RelocationRules implements OutboxRules {
             } else if (part.last()) {
                 leave(row, Optional.of(copy.target()), context);
             } else {
-                CopyRow.Backlog backlog = copy.backlog();
                 tx.put(
                         RelocationTables.COPY,
                         ONLY,
-                        copy.with(new CopyRow.Backlog(
-                                backlog.waitingBytes() - part.bytes(), backlog.unscannedBytes(), context.nowMillis())));
+                        copy.with(copy.backlog().settled(part.bytes(), context.nowMillis())));
             }
         });
     }

@@ -19,6 +19,8 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.AppliedRow;
+import io.sluice.node.state.tablet.RelocationRow;
+import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.tablet.RepliesRow;
 import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ public final class TabletMachine implements Machine {
     private final RelocationRules relocation;
     private final AppliedRow nothing;
     private volatile int format;
+    private volatile Optional<RelocationRow> lastRelocation = Optional.empty();
 
     /**
      * Combines the rules of every kind. {@code kinds} and {@code addressees} are asked in the given order.
@@ -56,6 +59,7 @@ public final class TabletMachine implements Machine {
     @Override
     public void open(View view) {
         format = row(view).format();
+        lastRelocation = RelocationTables.last(view);
         window.open(view);
     }
 
@@ -88,6 +92,7 @@ public final class TabletMachine implements Machine {
                 new Keys.Only(),
                 new AppliedRow(term, index, millis, context.nextFormat(), context.nextDowntimes()));
         format = context.nextFormat();
+        lastRelocation = RelocationTables.last(tx);
         return new ApplyResult(replies, context.effects(), counted.work());
     }
 
@@ -137,6 +142,13 @@ public final class TabletMachine implements Machine {
     @Override
     public boolean answered(RequestId requestId) {
         return window.knows(requestId);
+    }
+
+    @Override
+    public boolean mustWait(Command command, long clockMillis) {
+        return lastRelocation
+                .filter(last -> Residences.mustWait(last, command, clockMillis))
+                .isPresent();
     }
 
     @Override

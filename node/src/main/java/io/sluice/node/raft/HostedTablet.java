@@ -3,7 +3,9 @@ package io.sluice.node.raft;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.Format;
@@ -193,6 +195,11 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         }
         if (command.formatMin() > format()) {
             return CompletableFuture.failedFuture(ProposeFailure.laterFormat(tablet, command.formatMin(), format()));
+        }
+        // The router repeats a waiting call many times, and the log would get its payload each time.
+        if ((command.addsData() || command instanceof TabletCommand.Accept)
+                && machine.mustWait(command, clock.millis())) {
+            return CompletableFuture.completedFuture(new Reply.Rejected(RejectionCode.RELOCATING));
         }
         Optional<ProposeFailure> full = guard.refusal(requestId, command);
         return full.isPresent()

@@ -99,8 +99,36 @@ final class CopyLimitsTest {
 
     @Test
     void callsWaitOnlyForATargetThatMakesProgress() {
-        relocator.begin();
         source.applyTogether(Collections.nCopies(3, SEND));
+        relocator.begin();
+        relocator.carry(Relocator.TARGET);
+        source.applyTogether(Collections.nCopies(3, SEND));
+        assertThat(source.applyTogether(List.of(SEND))).containsExactly(WAITS);
+
+        source.pass(Duration.ofSeconds(2));
+        assertThat(source.applyTogether(List.of(SEND))).doesNotContain(WAITS);
+    }
+
+    @Test
+    void callsGoOnWhileATargetThatWasAwayCatchesUp() {
+        source.applyTogether(Collections.nCopies(3, SEND));
+        relocator.begin();
+        relocator.carry(Relocator.TARGET);
+        source.pass(Duration.ofSeconds(3));
+        for (int i = 0; i < 40; i++) {
+            source.apply(SEND);
+        }
+
+        relocator.carry(Relocator.TARGET);
+
+        assertThat(source.applyTogether(List.of(SEND))).doesNotContain(WAITS);
+        relocator.finish();
+    }
+
+    /** An offer could not be taken back. */
+    @Test
+    void aQueueIsNotOfferedToATargetThatHasStoppedAnswering() {
+        relocator.begin();
         relocator.carry(Relocator.TARGET);
         assertThat(source.applyTogether(List.of(SEND))).containsExactly(WAITS);
 

@@ -117,7 +117,9 @@ final class RelocationChecker {
             published.remove(number);
         }
         for (int i = 0; i < replies.size(); i++) {
-            if (entry.items().get(i).command() instanceof QueueCommand.Receive receive
+            // An abandoned tablet has also forgotten where its former queues went.
+            if (!abandoned.equals(Optional.of(tablet.id))
+                    && entry.items().get(i).command() instanceof QueueCommand.Receive receive
                     && replies.get(i) instanceof QueueReply.Received leased) {
                 checkPayloads(receive.queue(), leased, (QueueReply.Received) filled.get(i));
             }

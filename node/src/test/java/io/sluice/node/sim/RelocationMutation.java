@@ -69,7 +69,7 @@ enum RelocationMutation implements Mistake {
         }
     },
     /** An abandoned target goes on with whatever part comes next. */
-    ACCEPTS_A_GAP(Rule.RELOCATION, Rule.Q1_NO_ACKED_LOSS) {
+    ACCEPTS_A_GAP(Rule.RELOCATION, Rule.Q1_NO_ACKED_LOSS, Rule.T1_COMPLETENESS) {
         @Override
         public Command command(Command command, Tx tx) {
             if (command instanceof TabletCommand.Accept accept

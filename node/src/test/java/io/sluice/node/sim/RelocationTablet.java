@@ -8,6 +8,7 @@ import io.netty.util.TimerTask;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.BoundedWork;
@@ -119,9 +120,16 @@ final class RelocationTablet {
         Entry entry =
                 new Entry(clockMillis(), batch.stream().map(Proposal::item).toList());
         index++;
+        boolean foreseeable = !(machine instanceof MutantMachine)
+                && entry.stampMillis() >= read(machine::applied).millis();
+        boolean waits = machine.mustWait(entry.items().getFirst().command(), entry.stampMillis());
         ApplyResult result = rows.write(tx -> BoundedWork.apply(machine, tx, 1, index, entry));
         ApplyResult followed = followerRows.write(tx -> follower.apply(tx, 1, index, entry));
         Rule.C2_REPLICAS_EQUAL.holds(result.replies().equals(followed.replies()), "replies differ on ", id);
+        Rule.RELOCATION.holds(
+                !foreseeable
+                        || waits == result.replies().getFirst().equals(new Reply.Rejected(RejectionCode.RELOCATING)),
+                "the leader does not foresee who waits");
         List<Reply> filled = IntStream.range(0, batch.size())
                 .mapToObj(i -> read(view -> machine.fill(
                         view, entry.items().get(i).command(), result.replies().get(i))))

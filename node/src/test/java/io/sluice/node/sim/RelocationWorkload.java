@@ -222,7 +222,7 @@ final class RelocationWorkload {
     }
 
     /** One message for each subscriber, so that a delivery has two queues if they share a tablet. */
-    private CompletableFuture<?> publish() {
+    CompletableFuture<?> publish() {
         int first = numbers + 1;
         List<Publication> messages = new ArrayList<>();
         for (Queue queue : sources()) {
@@ -240,7 +240,7 @@ final class RelocationWorkload {
                         .forEach(i -> checker.published(first + i, queues.get(i).id())));
     }
 
-    private CompletableFuture<?> deliver() {
+    CompletableFuture<?> deliver() {
         TopicDelivery current = delivery.filter(any -> random.percent(95)).orElseGet(this::newDelivery);
         delivery = Optional.empty();
         return current.step().thenRun(() -> delivery = Optional.of(current));

@@ -1,5 +1,6 @@
 package io.sluice.node.leader.topic;
 
+import com.google.common.base.Throwables;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
@@ -66,7 +67,7 @@ record Destinations(
                 // The repeated round finds the new shards, or that the stream is gone.
                 throw ProposeFailure.unknown("a stream is being resharded");
             }
-            if (!why.full() && placed.filter(CatalogReply.Placed::relocating).isPresent()) {
+            if (!why.full() && placed.flatMap(CatalogReply.Placed::relocatingTo).isPresent()) {
                 // Its source was abandoned. The end of the relocation tells whether the target has the queue.
                 throw ProposeFailure.unknown("a subscribed queue is relocating");
             }
@@ -237,12 +238,25 @@ record Destinations(
                         byTablet.entrySet(),
                         tablet -> Futures.inOrder(
                                 tablet.getValue().finish(), batch -> sendTo(tablet.getKey(), batch, limited, refused)))
+                .exceptionallyCompose(thrown -> leaveOffersBehind(transfers, thrown))
                 .thenApply(sent -> transfers.stream()
                         .flatMap(one -> one.placed()
                                 .map(placed -> Stream.ofNullable(refused.get(placed.resource())))
                                 .orElseGet(() -> Stream.of(Refused.MISSING))
                                 .map(why -> one.refusal(why, lagging)))
                         .toList());
+    }
+
+    /** A queue that is offered to a tablet without a leader answers nothing, and must not hold up the others. */
+    private CompletableFuture<Void> leaveOffersBehind(List<Resolved> transfers, Throwable thrown) {
+        if (Throwables.getRootCause(thrown) instanceof ProposeFailure failure
+                && failure.kind() == ProposeFailure.Kind.TIMED_OUT) {
+            transfers.forEach(one -> lagging.require(
+                    one.transfer().route(),
+                    one.placed().flatMap(CatalogReply.Placed::relocatingTo).stream()
+                            .toList()));
+        }
+        return CompletableFuture.failedFuture(thrown);
     }
 
     /**

@@ -142,11 +142,11 @@ final class CatalogQueries {
     }
 
     private static Optional<Reply> placed(View view, ResourceId resource) {
-        boolean relocating = Relocations.isRelocating(view, resource);
+        Optional<TabletId> target = Relocations.targetOf(view, resource);
         return resource(view, resource)
                 .filter(row -> row.state() == State.ACTIVE)
                 .map(row -> new CatalogReply.Placed(
-                        resource, row.tablet(), true, QueueLimits.NONE, row.relocation(), relocating));
+                        resource, row.tablet(), true, QueueLimits.NONE, row.relocation(), target));
     }
 
     private Reply getName(CatalogQuery.GetName query, ReadContext context) {

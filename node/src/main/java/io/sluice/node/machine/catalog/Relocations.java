@@ -32,10 +32,11 @@ public final class Relocations {
         return view.get(CatalogTables.RELOCATION, ONLY);
     }
 
-    static boolean isRelocating(View view, ResourceId resource) {
+    /** Empty unless the resource is relocating. */
+    static Optional<TabletId> targetOf(View view, ResourceId resource) {
         return last(view)
                 .filter(one -> one.isActive() && one.resource().equals(resource))
-                .isPresent();
+                .map(Relocation::target);
     }
 
     static Reply begin(CatalogCommand.BeginRelocation command, ApplyContext context) {
@@ -106,7 +107,6 @@ public final class Relocations {
                                     ended.resource(),
                                     completed ? ended.target() : row.tablet(),
                                     completed ? ended.number() : row.relocation()));
-                    context.catalogChanged(ended.name());
                     if (command.holder().isEmpty()) {
                         retire.accept(ended.resource());
                     }
@@ -157,6 +157,6 @@ public final class Relocations {
 
     private static void store(Relocation relocation, ApplyContext context) {
         context.tx().put(CatalogTables.RELOCATION, ONLY, relocation);
-        context.catalogChanged();
+        context.catalogChanged(relocation.name());
     }
 }

@@ -53,7 +53,7 @@ final class TabletContents {
             if (left[0]-- == 0) {
                 next.add(key.resource());
             } else if (isOn(tablet, context.tx(), key.resource(), row)
-                    && !Relocations.isRelocating(context.tx(), key.resource())) {
+                    && Relocations.targetOf(context.tx(), key.resource()).isEmpty()) {
                 held.put(key.resource(), row);
             }
             return next.isEmpty();

@@ -6,6 +6,7 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -17,6 +18,7 @@ import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
 import io.sluice.node.state.tablet.ResidenceRow;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells whether this tablet serves a queue now: it may have left, or be busy with its relocation. */
 public final class Residences {
@@ -29,24 +31,29 @@ public final class Residences {
      * answered without its messages.
      */
     public static Optional<Reply> refusal(View view, Command command, long nowMillis) {
-        return RelocationTables.last(view).flatMap(last -> switch (command) {
-            case TabletCommand.Accept accept ->
-                accept.messages().stream().anyMatch(message -> mustWait(last, message, nowMillis))
+        return RelocationTables.last(view)
+                .flatMap(last -> mustWait(last, command, nowMillis)
                         ? WAIT
-                        : Optional.empty();
-            case TabletCommand.Deliver deliver ->
-                deliver.batch().targets().stream()
-                        .flatMap(target -> refusal(view, last, target.resource(), nowMillis).stream())
-                        .findFirst();
-            default -> command.addressee().flatMap(queue -> refusal(view, last, queue, nowMillis));
-        });
+                        : addressees(command)
+                                .flatMap(queue -> left(view, queue).stream())
+                                .findFirst());
+    }
+
+    /** Whether a command is for a queue that is busy with its relocation. */
+    public static boolean mustWait(RelocationRow last, Command command, long nowMillis) {
+        return command instanceof TabletCommand.Accept accept
+                ? accept.messages().stream().anyMatch(message -> mustWait(last, message, nowMillis))
+                : nowMillis < last.heldUntilMillis() && addressees(command).anyMatch(last.resource()::equals);
     }
 
     /** Why a query must not be answered here. The rows are current until the queue is offered to its target. */
     public static Optional<Reply> refusal(View view, Query query) {
         return query.addressee()
-                .flatMap(queue ->
-                        RelocationTables.last(view).flatMap(last -> refusal(view, last, queue, Long.MAX_VALUE - 1)));
+                .flatMap(queue -> RelocationTables.last(view)
+                        .flatMap(last -> last.stage() == RelocationRow.Stage.OFFERED
+                                        && last.resource().equals(queue)
+                                ? WAIT
+                                : left(view, queue)));
     }
 
     /** Whether a queue of this tablet takes a message of another queue now. */
@@ -65,12 +72,16 @@ public final class Residences {
                 .orElse(0L);
     }
 
-    private static Optional<Reply> refusal(View view, RelocationRow last, ResourceId queue, long nowMillis) {
-        return holds(last, queue, nowMillis)
-                ? WAIT
-                : view.get(RelocationTables.RESIDENCES, new Keys.OfResource(queue))
-                        .flatMap(ResidenceRow::leftFor)
-                        .map(tablet -> new Reply.Rejected(RejectionCode.RELOCATED, Integer.toString(tablet.value())));
+    private static Stream<ResourceId> addressees(Command command) {
+        return command instanceof TabletCommand.Deliver deliver
+                ? deliver.batch().targets().stream().map(DeliveryTarget::resource)
+                : command.addressee().stream();
+    }
+
+    private static Optional<Reply> left(View view, ResourceId queue) {
+        return view.get(RelocationTables.RESIDENCES, new Keys.OfResource(queue))
+                .flatMap(ResidenceRow::leftFor)
+                .map(tablet -> new Reply.Rejected(RejectionCode.RELOCATED, Integer.toString(tablet.value())));
     }
 
     /** The log time of a queue never goes back, so its target waits for that of the source if it is close. */

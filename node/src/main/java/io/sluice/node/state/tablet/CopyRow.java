@@ -31,11 +31,16 @@ public record CopyRow(TabletId target, Scan scan, Backlog backlog, List<Mark> se
      * How far the target is behind.
      *
      * @param waitingBytes of the parts in the outbox
-     * @param unscannedBytes of new rows ahead of the scan, less half of what the scan has read since
+     * @param debtBytes what calls have written, less half of what the target has taken since
      * @param settledMillis log time at which a part was last settled
      */
-    public record Backlog(long waitingBytes, long unscannedBytes, long settledMillis) {
+    public record Backlog(long waitingBytes, long debtBytes, long settledMillis) {
         public static final Backlog NONE = new Backlog(0, 0, 0);
+
+        /** Calls may write half as fast as the target takes parts, so the copy gains on them. */
+        public Backlog settled(long partBytes, long nowMillis) {
+            return new Backlog(waitingBytes - partBytes, Math.max(0, debtBytes - partBytes / 2), nowMillis);
+        }
     }
 
     /** A message in the outbox. */

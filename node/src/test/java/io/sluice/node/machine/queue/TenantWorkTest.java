@@ -120,8 +120,8 @@ final class TenantWorkTest {
         delete(receive(10));
 
         // One row for each message, its queue's settings and state, the span, and what the tablet itself notes.
-        // Three reads find that no queue relocates.
-        assertThat(sent).isLessThan(10 + 10 + 3);
+        // Four reads find that no queue relocates.
+        assertThat(sent).isLessThan(10 + 10 + 4);
         assertThat(store.<Integer>read(view -> {
                     int[] rows = {0};
                     view.scan(
