@@ -74,8 +74,10 @@ public sealed interface TabletReply extends Reply {
      *
      * @param running whether it has begun here, and has not ended here
      * @param present whether this tablet has the queue
+     * @param left whether the target has opened the queue, as far as this tablet knows
      * @param detail what it does or waits for, or why the source has cancelled it
      */
-    record RelocationStatus(boolean running, boolean present, long copiedBytes, String detail, long logMillis)
+    record RelocationStatus(
+            boolean running, boolean present, boolean left, long copiedBytes, String detail, long logMillis)
             implements TabletReply {}
 }

@@ -43,6 +43,7 @@ final class CopyStep {
     private RelocationRow.Stage stage;
     private long heldUntilMillis;
     private long parts;
+    private int reopenings;
     private long waitingBytes;
     private long debtBytes;
 
@@ -56,6 +57,7 @@ final class CopyStep {
         stage = row.stage();
         heldUntilMillis = row.heldUntilMillis();
         parts = row.parts();
+        reopenings = copy.reopenings();
         waitingBytes = copy.backlog().waitingBytes();
         debtBytes = copy.backlog().debtBytes();
         settledMillis = copy.backlog().settledMillis();
@@ -110,6 +112,7 @@ final class CopyStep {
 
     /** The next attempt waits for what has held this one up. */
     private void reopen() {
+        reopenings++;
         stage = RelocationRow.Stage.COPYING;
         awaited = List.copyOf(sent.values());
     }
@@ -182,6 +185,6 @@ final class CopyStep {
                 .put(
                         RelocationTables.COPY,
                         new Keys.Only(),
-                        new CopyRow(target, scan, backlog, List.copyOf(sent.values()), awaited));
+                        new CopyRow(target, scan, backlog, List.copyOf(sent.values()), awaited, reopenings));
     }
 }

@@ -38,6 +38,9 @@ final class RelocationRules implements OutboxRules {
     /** The source gives up when so much waits for a target that takes nothing. */
     private static final long WAITING_BYTES_MAX = 64 << 20;
 
+    /** Each attempt that fails has held calls up. */
+    private static final int REOPENINGS_MAX = 5;
+
     private static final Keys.Only ONLY = new Keys.Only();
 
     private final List<KindRules> kinds;
@@ -57,7 +60,7 @@ final class RelocationRules implements OutboxRules {
             tx.put(
                     RelocationTables.COPY,
                     ONLY,
-                    new CopyRow(command.target(), CopyRow.Scan.FIRST, CopyRow.Backlog.NONE, List.of(), List.of()));
+                    new CopyRow(command.target(), CopyRow.Scan.FIRST, CopyRow.Backlog.NONE, List.of(), List.of(), 0));
         }
         return status(tx, command.number(), command.resource(), context.nowMillis());
     }
@@ -76,13 +79,18 @@ final class RelocationRules implements OutboxRules {
         boolean present = CopiedTables.hasQueue(view, queue)
                 && offer.filter(open -> open.resource().equals(queue)).isEmpty();
         if (offer.filter(open -> open.number() < number).isPresent()) {
-            return new TabletReply.RelocationStatus(true, present, 0, "waits for an earlier hand-over", nowMillis);
+            return new TabletReply.RelocationStatus(
+                    true, present, false, 0, "waits for an earlier hand-over", nowMillis);
         }
         Optional<RelocationRow> row = RelocationTables.last(view).filter(last -> last.number() == number);
         Optional<CopyRow> copy = row.flatMap(any -> view.get(RelocationTables.COPY, ONLY));
         return new TabletReply.RelocationStatus(
                 row.filter(last -> last.stage() != Stage.ENDED).isPresent(),
                 present,
+                view.get(RelocationTables.RESIDENCES, new Keys.OfResource(queue))
+                        .filter(residence -> residence.relocation() == number
+                                && residence.leftFor().isPresent())
+                        .isPresent(),
                 copy.map(progress -> progress.scan().copiedBytes()).orElse(0L),
                 copy.map(progress -> activity(view, row.orElseThrow(), progress))
                         .orElseGet(() -> row.map(RelocationRow::reason).orElse("")),
@@ -100,6 +108,11 @@ final class RelocationRules implements OutboxRules {
                 cancel(row, "the queue was deleted", context);
             } else if (copy.backlog().waitingBytes() > WAITING_BYTES_MAX) {
                 cancel(row, copy.target() + " has stopped taking the queue's changes", context);
+            } else if (copy.reopenings() >= REOPENINGS_MAX) {
+                cancel(
+                        row,
+                        "the hand-over to " + copy.target() + " took too long " + REOPENINGS_MAX + " times",
+                        context);
             } else {
                 new CopyStep(context, row, copy).take(recorded);
             }

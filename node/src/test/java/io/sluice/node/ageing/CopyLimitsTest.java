@@ -138,6 +138,20 @@ final class CopyLimitsTest {
     }
 
     @Test
+    void theSourceGivesUpWhenItsQueueHasClosedInVainFiveTimes() {
+        relocator.begin();
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThat(relocator.begin().running()).isTrue();
+            relocator.carry(Relocator.TARGET);
+            source.pass(Duration.ofSeconds(2));
+            source.apply(new TabletCommand.NoOp());
+        }
+        source.apply(new TabletCommand.NoOp());
+
+        assertThat(relocator.begin().detail()).isEqualTo("the hand-over to t3 took too long 5 times");
+    }
+
+    @Test
     void theSourceGivesUpWhen64MibWait() {
         relocator.begin();
         for (long bytes = 0; bytes < 64 << 20; bytes += LARGE.size()) {

@@ -64,7 +64,8 @@ enum RelocationMutation implements Mistake {
                                 copy.scan(),
                                 copy.backlog(),
                                 ofTarget.apply(copy.sent()),
-                                ofTarget.apply(copy.awaited())));
+                                ofTarget.apply(copy.awaited()),
+                                copy.reopenings()));
             });
         }
     },

@@ -4,22 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.QueueQuery;
-import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
-import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.sim.RelocationSimulation.Disaster;
 import io.sluice.node.sim.RelocationSimulation.Result;
 import io.sluice.node.sim.RelocationSimulation.Step;
-import io.sluice.node.state.tablet.RelocationRow;
-import io.sluice.node.state.tablet.RelocationTables;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,40 +46,6 @@ final class RelocationSimulationTest {
     @Tag("ci")
     void theSameSeedHasTheSameEnd() {
         assertThat(run(7, Machines::create)).isEqualTo(run(7, Machines::create));
-    }
-
-    @Test
-    void aQueueThatIsOfferedToALostTabletDoesNotHoldUpItsTopic() {
-        RelocationCluster cluster = new RelocationCluster(1, Machines::create, (tablet, entry, replies, filled) -> {});
-        cluster.form();
-        RelocationWorkload users = new RelocationWorkload(cluster, new RelocationChecker(cluster, false), false);
-        ResourceId offered = users.queues.get(0).id();
-        cluster.await(cluster.send(
-                TabletId.CATALOG,
-                new CatalogCommand.BeginRelocation(offered, true, Optional.empty(), OptionalLong.of(0))));
-        Relocation begun = cluster.activeRelocation().orElseThrow();
-        cluster.await(
-                cluster.send(begun.source(), new TabletCommand.Relocate(begun.number(), offered, begun.target())));
-        cluster.tasks.runUntil(
-                () -> cluster.tablet(begun.source())
-                                .read(RelocationTables::last)
-                                .orElseThrow()
-                                .stage()
-                        == RelocationRow.Stage.OFFERED,
-                10_000);
-        cluster.tablet(begun.target()).crash();
-
-        cluster.repeat(60, () -> true, users::deliver);
-        for (int i = 0; i < 20; i++) {
-            cluster.await(users.publish());
-            cluster.await(cluster.pause(500));
-        }
-
-        cluster.await(cluster.pause(5_000));
-        RelocationWorkload.Queue other = users.queues.get(1);
-        var described = cluster.query(other.addresses().getFirst(), new QueueQuery.DescribeQueue(other.id()), 0);
-        assertThat(((QueueReply.QueueDescribed) cluster.await(described)).visible())
-                .isEqualTo(20);
     }
 
     @ParameterizedTest

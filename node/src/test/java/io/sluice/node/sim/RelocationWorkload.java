@@ -240,13 +240,13 @@ final class RelocationWorkload {
                         .forEach(i -> checker.published(first + i, queues.get(i).id())));
     }
 
-    CompletableFuture<?> deliver() {
+    private CompletableFuture<?> deliver() {
         TopicDelivery current = delivery.filter(any -> random.percent(95)).orElseGet(this::newDelivery);
         delivery = Optional.empty();
         return current.step().thenRun(() -> delivery = Optional.of(current));
     }
 
-    private TopicDelivery newDelivery() {
+    TopicDelivery newDelivery() {
         return new TopicDelivery(
                 new TopicDelivery.Parts(
                         topic.tablet(),

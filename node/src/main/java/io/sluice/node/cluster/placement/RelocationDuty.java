@@ -59,6 +59,10 @@ public record RelocationDuty(Router router, Function<Relocation, Optional<String
      */
     private CompletableFuture<Optional<TabletId>> holder(
             Relocation relocation, TabletReply.RelocationStatus source, long deadlineNanos) {
+        if (source.left() && router.unavailable().contains(relocation.target())) {
+            // Topics then leave the queue behind, and whoever would abandon that tablet is told what it holds.
+            return CompletableFuture.completedFuture(Optional.of(relocation.target()));
+        }
         return source.present()
                 ? CompletableFuture.completedFuture(Optional.of(relocation.source()))
                 : new RelocationCatalog(router)

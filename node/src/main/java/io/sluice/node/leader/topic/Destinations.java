@@ -237,8 +237,9 @@ record Destinations(
         return Futures.each(
                         byTablet.entrySet(),
                         tablet -> Futures.inOrder(
-                                tablet.getValue().finish(), batch -> sendTo(tablet.getKey(), batch, limited, refused)))
-                .exceptionallyCompose(thrown -> leaveOffersBehind(transfers, thrown))
+                                        tablet.getValue().finish(),
+                                        batch -> sendTo(tablet.getKey(), batch, limited, refused))
+                                .exceptionallyCompose(thrown -> leaveOffersBehind(tablet.getKey(), transfers, thrown)))
                 .thenApply(sent -> transfers.stream()
                         .flatMap(one -> one.placed()
                                 .map(placed -> Stream.ofNullable(refused.get(placed.resource())))
@@ -248,12 +249,18 @@ record Destinations(
     }
 
     /** A queue that is offered to a tablet without a leader answers nothing, and must not hold up the others. */
-    private CompletableFuture<Void> leaveOffersBehind(List<Resolved> transfers, Throwable thrown) {
+    private CompletableFuture<Void> leaveOffersBehind(TabletId silent, List<Resolved> transfers, Throwable thrown) {
         if (Throwables.getRootCause(thrown) instanceof ProposeFailure failure
                 && failure.kind() == ProposeFailure.Kind.TIMED_OUT) {
             transfers.forEach(one -> lagging.require(
                     one.transfer().route(),
-                    one.placed().flatMap(CatalogReply.Placed::relocatingTo).stream()
+                    one
+                            .transfer()
+                            .resource()
+                            .flatMap(router::known)
+                            .filter(now -> now.tablet().equals(silent))
+                            .flatMap(CatalogReply.Placed::relocatingTo)
+                            .stream()
                             .toList()));
         }
         return CompletableFuture.failedFuture(thrown);

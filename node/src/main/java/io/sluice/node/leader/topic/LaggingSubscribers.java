@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +31,9 @@ final class LaggingSubscribers {
     private final Map<Key, TabletId> found = new ConcurrentHashMap<>();
     /** The subscriptions that rounds have left out for each lag. Some may have ended since. */
     private final Map<Key, Set<Long>> leftOut = new HashMap<>();
+
+    /** What the catalog last said about the relocations of each queue that waits for a tablet. */
+    private final Map<Key, CatalogReply.Placed> relocated = new HashMap<>();
 
     private final FullQueues fullQueues = new FullQueues();
 
@@ -73,6 +77,18 @@ final class LaggingSubscribers {
         found.clear();
         archiveOnly = false;
         archiveRefused = false;
+    }
+
+    /** Has a queue try again after each step of a relocation, because it may need the awaited tablet no longer. */
+    void followRelocations(Function<ResourceName, Optional<CatalogReply.Placed>> catalog) {
+        relocated.keySet().retainAll(lags.keySet());
+        lags.replaceAll((key, lag) -> key.resource
+                .filter(any -> unavailable.contains(lag.awaited))
+                .flatMap(catalog)
+                .filter(now -> now.relocation() > 0 || now.relocatingTo().isPresent() || relocated.containsKey(key))
+                .filter(now -> !now.equals(relocated.put(key, now)))
+                .map(changed -> new Lag(lag.next, home))
+                .orElse(lag));
     }
 
     /** A full queue then waits without a position, because the journal need keep nothing for it. */

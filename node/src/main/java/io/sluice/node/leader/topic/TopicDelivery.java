@@ -175,6 +175,7 @@ public final class TopicDelivery {
             return compileRoutes(memory);
         }
         lagging.beginRound(parts.router().unavailable(), work);
+        lagging.followRelocations(parts.router()::known);
         Optional<Replay> replay = replayInTurn(compiled, work);
         if (replay.isPresent()) {
             return replay(compiled, replay.get(), memory);

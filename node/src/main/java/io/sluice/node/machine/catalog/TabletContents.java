@@ -1,8 +1,10 @@
 package io.sluice.node.machine.catalog;
 
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Relocation;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.model.stream.StreamRevision;
 import io.sluice.node.state.Keys;
@@ -27,11 +29,19 @@ final class TabletContents {
                 .orElse(List.of(row.tablet()));
     }
 
-    /** Up to so many resources with data on a tablet, without the deleted ones. */
+    /**
+     * Up to so many resources with data on a tablet, without the deleted ones. A queue that relocates to it counts
+     * while its source cannot say that it has the queue.
+     */
     static SortedMap<ResourceId, ResourceRow> of(View view, TabletId tablet, int countMax) {
         SortedMap<ResourceId, ResourceRow> held = new TreeMap<>();
+        Optional<ResourceId> arriving = Relocations.last(view)
+                .filter(one -> one.isActive()
+                        && one.target().equals(tablet)
+                        && StoredPlacement.get(view).unavailable().contains(one.source()))
+                .map(Relocation::resource);
         view.scan(CatalogTables.RESOURCES, Keys.OfResource.FIRST, Keys.OfResource.END, (key, row) -> {
-            if (isOn(tablet, view, key.resource(), row)) {
+            if (isOn(tablet, view, key.resource(), row) || arriving.equals(Optional.of(key.resource()))) {
                 held.put(key.resource(), row);
             }
             return held.size() < countMax;

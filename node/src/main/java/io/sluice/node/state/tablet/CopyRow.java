@@ -9,8 +9,10 @@ import java.util.List;
  *
  * @param sent for each channel, the last message that may come from the queue and may not be settled
  * @param awaited what must be settled before the next step
+ * @param reopenings how often the queue has closed in vain
  */
-public record CopyRow(TabletId target, Scan scan, Backlog backlog, List<Mark> sent, List<Mark> awaited) {
+public record CopyRow(
+        TabletId target, Scan scan, Backlog backlog, List<Mark> sent, List<Mark> awaited, int reopenings) {
     public CopyRow {
         sent = List.copyOf(sent);
         awaited = List.copyOf(awaited);
@@ -47,6 +49,6 @@ public record CopyRow(TabletId target, Scan scan, Backlog backlog, List<Mark> se
     public record Mark(TabletId to, long sequence) {}
 
     public CopyRow with(Backlog changed) {
-        return new CopyRow(target, scan, changed, sent, awaited);
+        return new CopyRow(target, scan, changed, sent, awaited, reopenings);
     }
 }
