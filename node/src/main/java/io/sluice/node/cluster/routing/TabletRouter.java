@@ -271,6 +271,7 @@ public final class TabletRouter implements Router {
         private volatile CompletableFuture<Reply> current = CompletableFuture.completedFuture(Reply.Done.DONE);
         private int failures;
         private int relocationReplies;
+        private boolean hasFollowed;
         private long triedNanos;
         private long troubledNanos;
         private boolean retriedAtReachableLeader;
@@ -372,6 +373,12 @@ public final class TabletRouter implements Router {
                 }
                 catalog.noteRelocated(addressee.get());
                 tablet = new TabletId(Integer.parseInt(rejected.detail()));
+                // The target has opened the queue. Only a call that is sent on again pauses, so that none can spin.
+                if (!hasFollowed) {
+                    hasFollowed = true;
+                    tryOnce();
+                    return;
+                }
             }
             long millis = RELOCATION_BACKOFF.millisAfter(++relocationReplies);
             var unused = timer.newTimeout(timeout -> tryOnce(), millis, TimeUnit.MILLISECONDS);
