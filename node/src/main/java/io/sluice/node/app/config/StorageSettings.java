@@ -24,11 +24,13 @@ public record StorageSettings(
         int spillThreads,
         int openFilesMax)
         implements Section {
+    /** Read once, because the parallel collector reports another maximum whenever it resizes its survivor spaces. */
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
     public StorageSettings {
         RangeCheck.range("overlayBytesMax", overlayBytesMax, "1MB", "1GB");
         if (blockCacheBytes.bytes() == 0) {
-            blockCacheBytes = Collections.max(
-                    List.of(writeBuffersBytesMax, cacheFor(Runtime.getRuntime().maxMemory())));
+            blockCacheBytes = Collections.max(List.of(writeBuffersBytesMax, cacheFor(HEAP_BYTES)));
         }
         RangeCheck.range("blockCacheBytes", blockCacheBytes, "16MB", "64GB");
         RangeCheck.range("writeBuffersBytesMax", writeBuffersBytesMax, "8MB", "32GB");
