@@ -373,7 +373,7 @@ public final class TabletRouter implements Router {
                 }
                 catalog.noteRelocated(addressee.get());
                 tablet = new TabletId(Integer.parseInt(rejected.detail()));
-                // The target has opened the queue. Only a call that is sent on again pauses, so that none can spin.
+                // Follow the first redirect at once. Later ones back off, so that a redirect loop cannot spin.
                 if (!hasFollowed) {
                     hasFollowed = true;
                     tryOnce();
