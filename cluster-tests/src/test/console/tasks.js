@@ -216,7 +216,7 @@ async function relocateAQueue() {
   await sees(/^\d+ \(shared\)$/);
   await act('Relocate', { values: {}, effect: 'copied to a tablet of its own' });
   await sees(/^\d+ \(dedicated\)$/);
-  await act('Relocate', { values: {}, effect: 'the fewest resources. Sends' });
+  await act('Relocate', { values: {}, effect: 'copied to the shared tablet with the fewest resources' });
   await sees(/^\d+ \(shared\)$/);
 
   // A small queue relocates too quickly to be watched.
