@@ -26,6 +26,7 @@ public final class FaultyDisk implements AutoCloseable {
 
     /** Drops all that is not synced; every further operation fails with an I/O error until {@link #remount}. */
     public void fail() {
+        requireMounted();
         Commands.run("python3", "-c", SHUTDOWN, directory);
     }
 
@@ -36,12 +37,18 @@ public final class FaultyDisk implements AutoCloseable {
 
     /** Blocks all writes for as long as something runs. */
     public void whileStalled(Runnable during) {
+        requireMounted();
         Commands.run("fsfreeze", "--freeze", directory);
         try {
             during.run();
         } finally {
             Commands.run("fsfreeze", "--unfreeze", directory);
         }
+    }
+
+    /** After a failed mount, a fault would hit the machine's own file system, which then holds the directory. */
+    private void requireMounted() {
+        Commands.run("mountpoint", directory);
     }
 
     private void mount() {
