@@ -21,6 +21,7 @@ public final class FaultyDisk implements AutoCloseable {
     }
 
     public Path directory() {
+        requireMounted();
         return Path.of(directory);
     }
 
