@@ -13,6 +13,7 @@ import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.LocalTablets;
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.leader.DroppedOutputs;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.item.ExpiryDuty;
@@ -81,6 +82,7 @@ final class DutySetup {
                 queues,
                 new TopicDuties(fanouts, delivering, DeliveryMeters.of(meters), memory, outbound),
                 new StreamDuties(shardWatch),
+                new DroppedOutputs(meters),
                 ExpiryDuty.ofItemTablet());
     }
 

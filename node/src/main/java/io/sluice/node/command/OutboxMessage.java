@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Moment;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.RowChange;
@@ -15,6 +16,27 @@ import java.util.List;
 public sealed interface OutboxMessage {
     /** Payload size in bytes. */
     int bytes();
+
+    /** What goes from a queue to another resource. It follows that resource, in order, if it relocates. */
+    sealed interface Routed {
+        /** This as what the outbox stores. */
+        default OutboxMessage stored() {
+            return (OutboxMessage) this;
+        }
+
+        ResourceId from();
+
+        ResourceId to();
+
+        /** The one of the destination that it is addressed to, see {@link Residence}. */
+        long residence();
+
+        /** Copy addressed to a residence of the destination. */
+        Routed at(long addressed);
+
+        /** Copy addressed to the new resource with the name of the deleted destination. */
+        Routed to(ResourceId replacement);
+    }
 
     /**
      * A message on its way from one queue to another.
@@ -37,7 +59,7 @@ public sealed interface OutboxMessage {
             boolean picked,
             String toName,
             long residence)
-            implements OutboxMessage {
+            implements OutboxMessage, Routed {
         /** A message whose sender does not know the residence of the destination queue. */
         public Message(
                 ResourceId from,
@@ -50,7 +72,7 @@ public sealed interface OutboxMessage {
             this(from, fromName, to, move, snapshot, picked, toName, Residence.UNKNOWN);
         }
 
-        /** Copy addressed to a residence of the destination queue. */
+        @Override
         public Message at(long addressed) {
             return new Message(from, fromName, to, move, snapshot, picked, toName, addressed);
         }
@@ -61,7 +83,7 @@ public sealed interface OutboxMessage {
             this(from, fromName, to, move, snapshot, false, toName);
         }
 
-        /** Copy addressed to the new queue with the name of the deleted destination. */
+        @Override
         public Message to(ResourceId replacement) {
             return new Message(from, fromName, replacement, move, snapshot, picked, toName);
         }
@@ -78,6 +100,35 @@ public sealed interface OutboxMessage {
 
         public boolean isDeadLetter() {
             return move == 0;
+        }
+    }
+
+    /**
+     * An output of a deleted message. It never returns: if its target is gone for good, it ends like the target's other
+     * messages.
+     *
+     * @param from the queue of the deleted message
+     */
+    @Proto("output")
+    record OfOutput(ResourceId from, String fromName, Output output, long residence) implements OutboxMessage, Routed {
+        @Override
+        public ResourceId to() {
+            return output.target().resource();
+        }
+
+        @Override
+        public OfOutput to(ResourceId replacement) {
+            return new OfOutput(from, fromName, output.to(replacement), Residence.UNKNOWN);
+        }
+
+        @Override
+        public OfOutput at(long addressed) {
+            return new OfOutput(from, fromName, output, addressed);
+        }
+
+        @Override
+        public int bytes() {
+            return output.payload().size();
         }
     }
 

@@ -3,12 +3,15 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Creator;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.Deletion;
 import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import io.sluice.node.model.queue.WaitMode;
 import io.sluice.node.model.queue.browse.BrowseCursor;
 import io.sluice.node.model.queue.browse.BrowseFilter;
@@ -18,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 
 /** Commands of one queue. Attributes have the names and values of AWS; the {@code edge} layer has validated them. */
 public sealed interface QueueCommand extends Command {
@@ -189,6 +193,33 @@ public sealed interface QueueCommand extends Command {
         }
     }
 
+    /**
+     * Deletes received messages and sends their outputs: for each message both, or neither. Replies with {@link
+     * QueueReply.Settled}, which has one result per deletion. If there is only one and it is rejected, that rejection is
+     * the reply, so that it is not kept.
+     *
+     * @param strict see {@link Delete}
+     */
+    record DeleteAndSend(ResourceId queue, List<Deletion> deletions, boolean strict) implements QueueCommand {
+        public DeleteAndSend {
+            deletions = List.copyOf(deletions);
+        }
+
+        public Stream<Output> outputs() {
+            return deletions.stream().flatMap(deletion -> deletion.outputs().stream());
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.OUTPUTS;
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+    }
+
     /** A receipt and the new visibility timeout of its message from now; 0 makes it visible at once. */
     record VisibilityChange(Receipt receipt, long visibilityMillis) {
         /** The changes that make these messages visible at once. */
@@ -206,6 +237,8 @@ public sealed interface QueueCommand extends Command {
      * @param strict true to change only messages that are still leased under these receipts
      * @param reason reason that the consumer gave, for traces; may be empty
      * @param unseen true to return the messages at once, without counting their receives; implies {@code strict}
+     * @param purpose earlier releases ignore it, and so do the rules unless the format lets it have an effect. A
+     *     rejection implies {@code strict}
      */
     @Proto("queue_hide")
     record ChangeVisibility(
@@ -213,11 +246,17 @@ public sealed interface QueueCommand extends Command {
             @Proto("hidings") List<VisibilityChange> changes,
             boolean strict,
             String reason,
-            boolean unseen)
+            boolean unseen,
+            VisibilityPurpose purpose)
             implements QueueCommand {
         public ChangeVisibility {
             changes = List.copyOf(changes);
-            strict |= unseen;
+            strict |= unseen || purpose == VisibilityPurpose.REJECT;
+        }
+
+        public ChangeVisibility(
+                ResourceId queue, List<VisibilityChange> changes, boolean strict, String reason, boolean unseen) {
+            this(queue, changes, strict, reason, unseen, VisibilityPurpose.SET);
         }
 
         public ChangeVisibility(ResourceId queue, List<VisibilityChange> changes, boolean strict, String reason) {
@@ -254,28 +293,44 @@ public sealed interface QueueCommand extends Command {
      * @param destination absent to return each dead letter to its source queue
      * @param perSecond 1 to 500 messages per second, or 0 for the highest rate
      * @param picks which messages to move; absent for all, as in AWS
+     * @param discards true to delete the picked messages instead of moving them
+     * @param until picked messages from this position on stay; absent for the end of the queue
      */
     record StartMove(
             ResourceId queue,
             Optional<Destination> destination,
             int perSecond,
             @Proto(custom = "picking") Optional<BrowseFilter> picks,
-            Optional<Creator> creator)
+            Optional<Creator> creator,
+            boolean discards,
+            Optional<BrowseCursor> until)
             implements QueueCommand {
-        @Override
-        public int formatMin() {
-            return Creator.formatMin(creator);
+        /** A move up to the end of the queue. */
+        public StartMove(
+                ResourceId queue,
+                Optional<Destination> destination,
+                int perSecond,
+                Optional<BrowseFilter> picks,
+                Optional<Creator> creator) {
+            this(queue, destination, perSecond, picks, creator, false, Optional.empty());
         }
 
         @Override
+        public int formatMin() {
+            return picks.filter(filter -> filter.selection().isEmpty()).isPresent()
+                    ? Format.MOVES_BY_EXPRESSION
+                    : Creator.formatMin(creator);
+        }
+
+        /** Deleting must work on a full disk. */
+        @Override
         public boolean addsData() {
-            return true;
+            return !discards;
         }
     }
 
     /**
-     * Executes the next step of a selective move with the messages that a browse found. Replies with {@link
-     * Reply.Done}. Messages that are gone or no longer visible are not moved. The command has no effect if it does not
+     * Executes the next step of a selective move with the messages that a browse found. Replies with {@link Reply.Done} or {@link QueueReply.NotReached}. Messages that are gone or no longer visible are not moved. The command has no effect if it does not
      * continue where the last step ended.
      *
      * @param from where the browse started

@@ -102,6 +102,7 @@ public sealed interface QueueQuery extends Query {
      * @param messagesMax messages in the reply
      * @param bytesMax total payload in the reply in bytes; the first message is returned whatever its size
      * @param scannedMax messages to scan
+     * @param until messages from this position on are left out
      */
     record Browse(
             ResourceId queue,
@@ -110,8 +111,20 @@ public sealed interface QueueQuery extends Query {
             OptionalLong newest,
             int messagesMax,
             int bytesMax,
-            int scannedMax)
+            int scannedMax,
+            Optional<BrowseCursor> until)
             implements QueueQuery {
+        /** Reads up to the end of the queue. */
+        public Browse(
+                ResourceId queue,
+                BrowseFilter filter,
+                BrowseCursor from,
+                OptionalLong newest,
+                int messagesMax,
+                int bytesMax,
+                int scannedMax) {
+            this(queue, filter, from, newest, messagesMax, bytesMax, scannedMax, Optional.empty());
+        }
 
         @Override
         public boolean scans() {

@@ -75,6 +75,9 @@ public sealed interface QueueReply extends Reply {
     @Proto("pick")
     record SelectiveMoveStep(long number, @Proto("picking") SelectiveMove selection, int most) implements QueueReply {}
 
+    /** A step of a selective move has not got as far as its messages yet. The leader proposes the same step again. */
+    record NotReached() implements QueueReply {}
+
     /**
      * A received message.
      *

@@ -150,7 +150,11 @@ public enum RejectionCode {
     /** The queue is busy with its relocation. The router repeats the call. */
     RELOCATING(162),
     /** The queue has left this tablet. The detail is the number of the one that it went to; the router follows. */
-    RELOCATED(163);
+    RELOCATED(163),
+    /** The {@code edge} layer has refused an output. The detail is its own. */
+    OUTPUT_REFUSED(164),
+    /** Too many messages wait for the tablet of an output's target. The detail is that target's name. */
+    OUTBOX_FULL(165);
 
     private final int number;
 

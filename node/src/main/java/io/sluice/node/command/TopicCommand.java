@@ -102,6 +102,9 @@ public sealed interface TopicCommand extends Command {
 
         @Override
         public int formatMin() {
+            if (messages.stream().anyMatch(message -> message.key().isPresent())) {
+                return Format.PUBLISH_KEYS;
+            }
             return ignoresLimits ? Format.UNLIMITED_PUBLISHES : Format.LOWEST_SERVED;
         }
 

@@ -33,7 +33,8 @@ public sealed interface TopicReply extends Reply {
             int subscriptions,
             int unconfirmed,
             long undelivered,
-            long archiveMillis)
+            long archiveMillis,
+            long undeliveredBytes)
             implements TopicReply {
         public Described {
             tags = new TreeMap<>(tags);
@@ -54,10 +55,16 @@ public sealed interface TopicReply extends Reply {
      * The messages are stored.
      *
      * @param numbers the number of each message; a duplicate has the number of its original
+     * @param replayed indexes of the messages that repeat an idempotency key
      */
-    record Published(List<Long> numbers) implements TopicReply {
+    record Published(List<Long> numbers, List<Integer> replayed) implements TopicReply {
         public Published {
             numbers = List.copyOf(numbers);
+            replayed = List.copyOf(replayed);
+        }
+
+        public Published(List<Long> numbers) {
+            this(numbers, List.of());
         }
 
         @Override

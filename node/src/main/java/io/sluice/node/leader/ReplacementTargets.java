@@ -35,7 +35,7 @@ final class ReplacementTargets {
      * or does not know yet where a queue went.
      */
     CompletableFuture<List<Replacement>> find(TabletId refuser, TabletReply.OutboxBatch batch, List<Long> refused) {
-        Map<CatalogQuery.FindReplacement, CompletableFuture<Reply>> asked = new HashMap<>();
+        Map<CatalogQuery, CompletableFuture<Reply>> asked = new HashMap<>();
         List<CompletableFuture<Optional<Replacement>>> found = new ArrayList<>();
         for (long sequence : refused) {
             // A refused message outside this batch is settled with its own batch.
@@ -43,9 +43,8 @@ final class ReplacementTargets {
             if (place < 0 || place >= batch.messages().size()) {
                 continue;
             }
-            if (batch.messages().get(place) instanceof OutboxMessage.Message message) {
-                var query = new CatalogQuery.FindReplacement(message.from(), message.toName(), message.to());
-                found.add(asked.computeIfAbsent(query, this::ask)
+            if (batch.messages().get(place) instanceof OutboxMessage.Routed message) {
+                found.add(asked.computeIfAbsent(question(message), this::ask)
                         .thenApply(reply -> replacement(sequence, message, refuser, reply)));
             } else if (batch.messages().get(place) instanceof OutboxMessage.CopyPart offer && offer.last()) {
                 found.add(ask(new CatalogQuery.FindReplacement(offer.resource(), "", offer.resource()))
@@ -59,7 +58,16 @@ final class ReplacementTargets {
                         .toList());
     }
 
-    private CompletableFuture<Reply> ask(CatalogQuery.FindReplacement query) {
+    private static CatalogQuery question(OutboxMessage.Routed refused) {
+        return switch (refused) {
+            case OutboxMessage.Message message ->
+                new CatalogQuery.FindReplacement(message.from(), message.toName(), message.to());
+            case OutboxMessage.OfOutput sent ->
+                new CatalogQuery.Locate(sent.output().target().resourceName());
+        };
+    }
+
+    private CompletableFuture<Reply> ask(CatalogQuery query) {
         return router.query(TabletId.CATALOG, query, deadlineNanos);
     }
 
@@ -78,7 +86,7 @@ final class ReplacementTargets {
     }
 
     private static Optional<Replacement> replacement(
-            long sequence, OutboxMessage.Message message, TabletId refuser, Reply reply) {
+            long sequence, OutboxMessage.Routed message, TabletId refuser, Reply reply) {
         if (!(reply instanceof CatalogReply.Placed placed)) {
             return Optional.empty();
         }

@@ -36,6 +36,7 @@ public final class ApplyContext {
     private final SortedMap<Keys.InResource, Effect> outbound = new TreeMap<>();
     private final SortedMap<Keys.InResource, Effect> shards = new TreeMap<>();
     private final List<Effect> groups = new ArrayList<>();
+    private final SortedMap<ResourceName, Integer> droppedOutputs = new TreeMap<>();
     private final LocalDelivery local;
     private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
@@ -123,31 +124,35 @@ public final class ApplyContext {
      * Delivers a message within this entry if its resource is on this tablet, otherwise through the outbox. Returns
      * whether it has arrived already.
      */
-    public boolean deliver(TabletId to, OutboxMessage.Message message) {
+    public boolean deliver(TabletId to, OutboxMessage.Routed message) {
         Routes routes = new Routes(tx, message);
         RouteRow.Leg assumed = new RouteRow.Leg(to, Residence.UNKNOWN, 0);
         return deliver(message, routes, routes.first(), routes.known().orElse(assumed));
     }
 
-    /** Like {@link #deliver}, for a message that was refused because its resource has relocated. */
-    public boolean forward(OutboxMessage.Message message, TabletCommand.Replacement to) {
+    /** Like {@link #deliver}, for a refused message: its resource has relocated, or another one has its name. */
+    public boolean redirect(OutboxMessage.Routed message, TabletCommand.Replacement to) {
         Routes routes = new Routes(tx, message);
+        if (!to.resource().equals(message.to())) {
+            routes.left(message.residence(), true);
+            return deliver(to.tablet(), message.to(to.resource()));
+        }
         Optional<RouteRow.Leg> next = routes.after(message.residence());
         routes.left(message.residence(), true);
         return deliver(message, routes, next, new RouteRow.Leg(to.tablet(), to.residence(), 0));
     }
 
     private boolean deliver(
-            OutboxMessage.Message message, Routes routes, Optional<RouteRow.Leg> busy, RouteRow.Leg otherwise) {
-        if (busy.isEmpty() && local.arrive(message, MessageOrigin.HERE, this)) {
+            OutboxMessage.Routed message, Routes routes, Optional<RouteRow.Leg> busy, RouteRow.Leg otherwise) {
+        if (busy.isEmpty() && local.arrive(message.stored(), MessageOrigin.HERE, this)) {
             return true;
         }
         RouteRow.Leg leg = busy.orElse(otherwise);
         if (moment.format() >= Format.RELOCATIONS) {
-            send(leg.tablet(), message.at(leg.residence()));
+            send(leg.tablet(), message.at(leg.residence()).stored());
             routes.entered(leg);
         } else {
-            send(leg.tablet(), message);
+            send(leg.tablet(), message.stored());
         }
         return false;
     }
@@ -156,6 +161,11 @@ public final class ApplyContext {
     public void send(TabletId to, OutboxMessage message) {
         Outbox.add(tx, to, message);
         outgoing(to);
+    }
+
+    /** Reports an output whose target was deleted before it arrived. */
+    public void outputDropped(ResourceName target) {
+        droppedOutputs.merge(target, 1, Integer::sum);
     }
 
     /** Reports that outbox messages wait for a tablet. */
@@ -217,6 +227,7 @@ public final class ApplyContext {
         effects.addAll(outbound.values());
         effects.addAll(shards.values());
         effects.addAll(groups);
+        droppedOutputs.forEach((target, count) -> effects.add(new Effect.OutputsDropped(target, count)));
         if (catalogChanged) {
             effects.add(new Effect.CatalogChanged(List.copyOf(changedNames)));
         }

@@ -54,6 +54,9 @@ public sealed interface Effect {
     /** Outbox messages wait for a tablet. */
     record Outgoing(TabletId to) implements Effect {}
 
+    /** Outputs have ended with their target, which was deleted before they arrived. */
+    record OutputsDropped(ResourceName target, int count) implements Effect {}
+
     /**
      * A move out of a resource continues.
      *

@@ -4,6 +4,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.View;
 import java.util.List;
@@ -20,6 +21,11 @@ public interface KindRules {
 
     /** Adds records of a journal to a resource; false if this kind has no such resource. */
     default boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
+        return false;
+    }
+
+    /** Adds an output from a queue of this name to its target; false if this kind has no such resource. */
+    default boolean accept(Output output, String from, ApplyContext context) {
         return false;
     }
 

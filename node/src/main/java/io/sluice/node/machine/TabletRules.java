@@ -29,8 +29,8 @@ final class TabletRules {
 
     TabletRules(List<KindRules> kinds, List<OutboxRules> addressees, RelocationRules relocation) {
         this.kinds = kinds;
-        this.addressees =
-                Stream.concat(addressees.stream(), Stream.of(relocation)).toList();
+        this.addressees = Stream.concat(addressees.stream(), Stream.of(relocation, new OutputRules(kinds)))
+                .toList();
         this.relocation = relocation;
     }
 

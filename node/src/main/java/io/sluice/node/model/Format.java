@@ -130,6 +130,27 @@ public final class Format {
     /** Among equally full tablets, the name of a new resource chooses one. */
     public static final int PLACEMENT_BY_NAME = 16;
 
+    /** A delete can carry outputs for queues and topics. */
+    public static final int OUTPUTS = 16;
+
+    /** A moved message remembers the id that it had before its first move. */
+    public static final int FIRST_IDS = 16;
+
+    /** A publish can have an idempotency key. */
+    public static final int PUBLISH_KEYS = 16;
+
+    /** Only the disk and the quota bound the idempotency keys of a queue. */
+    public static final int UNLIMITED_KEYS = 16;
+
+    /** A queue can have a retry policy. */
+    public static final int RETRY_POLICIES = 16;
+
+    /** A consumer can reject a message, which becomes a dead letter at once. */
+    public static final int REJECTED_MESSAGES = 16;
+
+    /** A move can select any message of a queue by an expression, and can delete what it selects. */
+    public static final int MOVES_BY_EXPRESSION = 16;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = 16;
 

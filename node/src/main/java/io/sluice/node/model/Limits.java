@@ -106,9 +106,12 @@ public final class Limits {
      */
     public static final long REPLACEMENT_RETRY_MILLIS = 1_000;
 
+    /** Outputs of one deleted message. */
+    public static final int OUTPUTS_MAX = 10;
+
     /**
-     * Outbox messages waiting for one tablet at which move tasks pause. Dead letters do not pause, because they have
-     * already been received.
+     * Outbox messages waiting for one tablet at which move tasks pause and outputs are throttled. Dead letters do not
+     * pause, because they have already been received.
      */
     public static final int OUTBOX_CHANNEL_MAX = 10_000;
 
@@ -193,8 +196,11 @@ public final class Limits {
 
     public static final long KEY_WINDOW_MILLIS_MAX = 7 * 86_400_000L;
 
-    /** Idempotency keys that a queue remembers. */
+    /** Before {@link Format#UNLIMITED_KEYS}, the idempotency keys that a queue remembers. */
     public static final int KEYS_MAX = 10_000_000;
+
+    /** An idempotency key counts as so many bytes of its account, because its rows take about as many. */
+    public static final int KEY_COUNTED_BYTES = 128;
 
     /** How late a queue may forget an idempotency key, so that it removes many at once. */
     public static final long KEY_FORGET_LATE_MILLIS = 10_000;

@@ -35,6 +35,8 @@ public enum QueueAttribute {
     MAXIMUM_MESSAGES("MaximumMessages", number(0, Limits.QUOTA_MAX, 0), Shown.IF_SET),
     /** Not in AWS: likewise, from so many bytes on. */
     MAXIMUM_BYTES("MaximumBytes", number(0, Limits.QUOTA_MAX, 0), Shown.IF_SET),
+    /** Not in AWS: how long a failed message waits for its next delivery. */
+    RETRY_POLICY("RetryPolicy", new Values(Kind.TEXT, 0, 0, List.of(), ""), Shown.IF_SET, Format.RETRY_POLICIES),
     FIFO_QUEUE("FifoQueue", new Values(Kind.FIFO, 0, 0, List.of("true"), ""), Shown.IF_SET),
     CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", choice(Kind.FIFO, "false", "true"), Shown.ALWAYS),
     DEDUPLICATION_SCOPE("DeduplicationScope", choice(Kind.FIFO, "queue", "messageGroup"), Shown.ALWAYS),

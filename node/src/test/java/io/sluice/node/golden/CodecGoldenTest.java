@@ -118,7 +118,7 @@ final class CodecGoldenTest {
         for (MoveState state : MoveState.values()) {
             MoveRow row = new MoveRow(
                     state,
-                    new MoveRow.Terms(Optional.empty(), 0, 0, 0, Optional.empty()),
+                    new MoveRow.Terms(Optional.empty(), 0, 0, 0, Optional.empty(), false),
                     new MoveRow.Progress(0, 0, 0, List.of()),
                     "",
                     Optional.empty());

@@ -14,6 +14,8 @@ public final class ImpliedActions {
             Map.entry("sqs:ListDeadLetterGroups", "sqs:ReceiveMessage"),
             Map.entry("sqs:GetSchedule", "sqs:ReceiveMessage"),
             Map.entry("sqs:RedriveDeadLetters", "sqs:ReceiveMessage"),
+            Map.entry("sqs:MoveMessages", "sqs:ReceiveMessage"),
+            Map.entry("sqs:DiscardMessages", "sqs:PurgeQueue"),
             Map.entry("sqs:Consume", "sqs:ReceiveMessage"),
             Map.entry("sqs:ScheduleMessage", "sqs:SendMessage"),
             Map.entry("sqs:RescheduleMessage", "sqs:SendMessage"),

@@ -80,6 +80,9 @@ public enum ApiOperation {
     RESTORE_QUEUE_RECORDS(75),
     SET_QUOTA(76),
 
+    /** Its action is that of a plain delete, so it needs a number. */
+    DELETE_AND_SEND(77),
+
     /** Every further operation. They are told apart by their actions, and need no number of their own. */
     OTHER(127);
 

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * One search of all tablets for what needs each key. It can take longer than a call, so it goes on over several. The
- * tablets are not read at one moment, and a message may move to one that is done; so a second pass reads the tables
- * that messages move to. Not thread-safe.
+ * tablets are not read at one moment, and a message may move to one that is done; so the outboxes come first, and a last pass reads the tables that messages move to. Not thread-safe.
  */
 public final class KeySurvey {
     private static final long QUERY_NANOS = TimeUnit.SECONDS.toNanos(8);
@@ -43,7 +42,7 @@ public final class KeySurvey {
 
     public KeySurvey(Router router, List<TabletId> tablets) {
         this.router = router;
-        for (int table : List.of(0, KeySearch.FIRST_OF_COPIES)) {
+        for (int table : List.of(KeySearch.OUTBOX, 0, KeySearch.FIRST_OF_COPIES)) {
             tablets.forEach(tablet -> steps.add(new Step(tablet, new TabletQuery.KeyUses(table, Bytes.EMPTY))));
         }
     }

@@ -64,6 +64,7 @@ public final class TopicAttributes {
             case TopicSettings.THROUGHPUT_SCOPE ->
                 matching(value, "Topic|MessageGroup", "Invalid FifoThroughputScope: " + value);
             case TopicSettings.SIZE_MAX -> size(value);
+            case TopicSettings.KEY_WINDOW -> keyWindow(value);
             case SIGNATURE_VERSION ->
                 matching(value, "[12]", name + ": Invalid value '[" + value + "]'. Must be 1 or 2.");
             case "TracingConfig" -> matching(value, "PassThrough|Active", "Invalid tracing config value: " + value);
@@ -129,6 +130,14 @@ public final class TopicAttributes {
         TopicErrors.require(
                 value.isEmpty() || (bytes >= SIZE_BYTES_MIN && bytes <= SIZE_BYTES_MAX),
                 "MaximumMessageSize: " + value + " is not an integer between 1024 and 1048576 bytes");
+        return value;
+    }
+
+    private static String keyWindow(String value) {
+        TopicErrors.require(
+                value.isEmpty()
+                        || (value.matches("[1-9][0-9]{0,8}") && Publications.isKeyWindow(Integer.parseInt(value))),
+                TopicSettings.KEY_WINDOW + ": " + Publications.WINDOW_RULE);
         return value;
     }
 

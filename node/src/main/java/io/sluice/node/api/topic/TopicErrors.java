@@ -67,6 +67,12 @@ public final class TopicErrors {
             case DEDUPLICATION_REQUIRED ->
                 invalid("The topic should either have ContentBasedDeduplication enabled or"
                         + " MessageDeduplicationId provided explicitly");
+            case MESSAGE_TOO_LONG -> invalid("Message too long");
+            case KEY_REUSED ->
+                new ApiFailure(
+                        ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH,
+                        "Nothing was published: the topic remembers the idempotency key " + rejected.detail()
+                                + " with another content.");
             case BYTES_QUOTA_REACHED -> new ApiFailure(ErrorShape.OVER_LIMIT, rejected.detail());
             case LIMIT_REACHED, RESOURCES_QUOTA_REACHED ->
                 new ApiFailure(ErrorShape.TOPIC_LIMIT_EXCEEDED, rejected.detail());

@@ -14,6 +14,7 @@ import io.sluice.node.api.resource.PolicySyntax;
 import io.sluice.node.edge.protection.Protections;
 import io.sluice.node.edge.queue.policy.QueueDocuments;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
+import io.sluice.node.edge.queue.policy.RetryPolicies;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.model.Format;
@@ -123,6 +124,10 @@ final class QueueAttributes {
                 RedrivePolicy.parse(value)
                         .<Optional<ApiError>>match(policy -> Optional.empty(), Optional::of)
                         .orElse(null);
+            case RETRY_POLICY ->
+                RetryPolicies.parse(value)
+                        .<Optional<ApiError>>match(policy -> Optional.empty(), Optional::of)
+                        .orElse(null);
             default -> value.length() <= KEY_ID_CHARS_MAX ? null : QueueErrors.attributeValue(attribute.awsName());
         };
     }
@@ -154,6 +159,7 @@ final class QueueAttributes {
             case POLICY -> CanonicalPolicy.of(value);
             case REDRIVE_ALLOW_POLICY -> QueueDocuments.redriveAllowPolicyCanonical(value);
             case REDRIVE_POLICY -> RedrivePolicy.parse(value).match(RedrivePolicy::text, error -> value);
+            case RETRY_POLICY -> RetryPolicies.parse(value).orThrow().text();
             default -> value;
         };
     }

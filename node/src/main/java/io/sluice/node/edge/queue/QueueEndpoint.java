@@ -18,9 +18,9 @@ import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.call.LeaderAddresses;
 import io.sluice.node.edge.creator.WorkPermissions;
-import io.sluice.node.edge.protection.Protections;
+import io.sluice.node.edge.output.OutputChecks;
+import io.sluice.node.edge.output.OutputOperations;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.ConsumerStreams;
@@ -45,6 +45,7 @@ import io.sluice.node.edge.queue.schedule.ScheduleTimes;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
+import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import java.util.SortedMap;
@@ -56,12 +57,7 @@ import java.util.function.Supplier;
 
 /** Serves {@code QueueService}: the unary operations of AWS, our own, and {@code Consume}. Never blocks. */
 public final class QueueEndpoint implements ServiceEndpoint {
-    private final Authenticator callers;
-    private final AuditLog.Gate audit;
-    private final String region;
-    private final Protections protections;
-    private final CallDeadlines times;
-    private final LeaderAddresses leaders;
+    private final Parts parts;
     private final QueueLifecycle lifecycle;
     private final QueueDirectory directory;
     private final QueueSettings settings;
@@ -70,6 +66,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private final SendOperations sends;
     private final ReceiveOperations receives;
     private final SettleOperations settling;
+    private final OutputOperations outputs;
     private final DeadLetterSources sources;
     private final MoveOperations moves;
     private final BrowseOperations browse;
@@ -81,7 +78,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private final ConsumeServices consuming;
     private final ConsumerStreams sessions;
     private final QueueRouting routing;
-    private final Receipts receipts;
+
     private final WorkPermissions work;
 
     /**
@@ -106,7 +103,22 @@ public final class QueueEndpoint implements ServiceEndpoint {
             LongSupplier clockMillis,
             MemoryBudget memory,
             PayloadCipher cipher,
-            AuditLog.Gate audit) {}
+            AuditLog.Gate audit) {
+        ServiceParts ofAnyKind() {
+            return new ServiceParts(
+                    router,
+                    addresses.region(),
+                    callers,
+                    ids,
+                    times,
+                    grpcAddresses,
+                    timer,
+                    clockMillis,
+                    memory,
+                    cipher,
+                    audit);
+        }
+    }
 
     public QueueEndpoint(Parts parts) {
         ResourceAuthorizer authorizer = new ResourceAuthorizer(
@@ -124,13 +136,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
                 routing.messageIds(),
                 parts.cipher(),
                 parts.clockMillis());
-        this.callers = parts.callers();
-        this.audit = parts.audit();
-        this.protections = new Protections(parts.cipher());
-        this.receipts = parts.receipts();
-        this.region = parts.addresses().region();
-        this.times = parts.times();
-        this.leaders = tablet -> parts.router().leaderOf(tablet).map(parts.grpcAddresses());
+        this.parts = parts;
         DeadLetterTargets targets = new DeadLetterTargets(routing, parts.addresses(), parts.timer());
         this.lifecycle = new QueueLifecycle(routing, parts.addresses(), ids, targets, parts.pauses());
         this.directory = new QueueDirectory(routing, parts.addresses());
@@ -149,13 +155,15 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.settling = new SettleOperations(routing, ids, parts.receipts());
         this.groups = new MessageGroupOperations(routing, ids, parts.receipts());
         this.delivery = new DeliveryOperations(routing, ids);
-        this.consuming =
-                new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer(), parts.memory());
+        OutputChecks checks = new OutputChecks(parts.ofAnyKind(), routing, validator);
+        this.outputs = new OutputOperations(routing, ids, parts.receipts(), checks);
+        this.consuming = new ConsumeServices(
+                parts.router(), routing, ids, views, parts.node(), parts.timer(), parts.memory(), checks);
         this.sessions = new ConsumerStreams(consuming);
     }
 
     public Receipts receipts() {
-        return receipts;
+        return parts.receipts();
     }
 
     public QueueRouting routing() {
@@ -182,15 +190,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
 
     @Override
     public ServerServiceDefinition bindService() {
-        ServiceBinder service = new ServiceBinder(
-                QueueServiceGrpc.getServiceDescriptor(),
-                ResourceKind.QUEUE,
-                region,
-                callers,
-                audit,
-                times,
-                leaders,
-                protections);
+        ServiceBinder service = parts.ofAnyKind().binder(QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE);
         service.unary(QueueServiceGrpc.getCreateQueueMethod(), lifecycle::create);
         service.unary(QueueServiceGrpc.getDeleteQueueMethod(), lifecycle::delete);
         service.unary(QueueServiceGrpc.getPurgeQueueMethod(), lifecycle::purge);
@@ -207,10 +207,13 @@ public final class QueueEndpoint implements ServiceEndpoint {
         service.unary(QueueServiceGrpc.getSendMessageBatchMethod(), sends::sendBatch);
         service.unary(
                 QueueServiceGrpc.getReceiveMessageMethod(),
-                request -> times.deadlineNanos(ReceiveOperations.waitMillisMax(request)),
+                request -> parts.times().deadlineNanos(ReceiveOperations.waitMillisMax(request)),
                 receives::receive);
         service.unary(QueueServiceGrpc.getDeleteMessageMethod(), settling::delete);
         service.unary(QueueServiceGrpc.getDeleteMessageBatchMethod(), settling::deleteBatch);
+        service.unaryAs(QueueServiceGrpc.getDeleteAndSendMethod(), OutputOperations.DELETE, outputs::deleteAndSend);
+        service.unaryAs(
+                QueueServiceGrpc.getDeleteAndSendBatchMethod(), OutputOperations.DELETE, outputs::deleteAndSendBatch);
         service.unary(QueueServiceGrpc.getChangeMessageVisibilityMethod(), settling::hide);
         service.unary(QueueServiceGrpc.getChangeMessageVisibilityBatchMethod(), settling::hideBatch);
         service.unary(QueueServiceGrpc.getListDeadLetterSourceQueuesMethod(), sources::list);
@@ -220,6 +223,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
         service.unary(QueueServiceGrpc.getListDeadLetterGroupsMethod(), redrives::groups);
         service.unary(QueueServiceGrpc.getRedriveDeadLettersMethod(), redrives::redrive);
         service.unary(QueueServiceGrpc.getUndoRedriveMethod(), redrives::undo);
+        service.unary(QueueServiceGrpc.getMoveMessagesMethod(), redrives::move);
+        service.unary(QueueServiceGrpc.getDiscardMessagesMethod(), redrives::discard);
         service.unary(QueueServiceGrpc.getScheduleMessageMethod(), schedules::schedule);
         service.unary(QueueServiceGrpc.getCancelScheduleMethod(), schedules::cancel);
         service.unary(QueueServiceGrpc.getRescheduleMessageMethod(), schedules::reschedule);
@@ -242,7 +247,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private ServerCallHandler<ConsumeRequest, ConsumeResponse> consume() {
         return (call, headers) -> {
             // Called repeatedly, because the caller's key may be deleted while the stream is open.
-            Supplier<CompletableFuture<Caller>> caller = () -> callers.of(headers, call.getAttributes());
+            Supplier<CompletableFuture<Caller>> caller = () -> parts.callers().of(headers, call.getAttributes());
             return ServerCalls.<ConsumeRequest, ConsumeResponse>asyncBidiStreamingCall(
                             responses -> sessions.open(caller, responses))
                     .startCall(call, headers);

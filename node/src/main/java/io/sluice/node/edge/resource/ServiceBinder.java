@@ -53,7 +53,19 @@ public final class ServiceBinder {
     /** Binds a method whose deadline depends on the request. */
     public <Q, R> void unary(
             MethodDescriptor<Q, R> method, ToLongFunction<Q> deadlineNanos, UnaryCalls.Operation<Q, R> operation) {
-        Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
+        unary(method, Action.of(kind, String.valueOf(method.getBareMethodName())), deadlineNanos, operation);
+    }
+
+    /** Binds a method that needs the permission of another. */
+    public <Q, R> void unaryAs(MethodDescriptor<Q, R> method, Action action, UnaryCalls.Operation<Q, R> operation) {
+        unary(method, action, request -> times.deadlineNanos(), operation);
+    }
+
+    private <Q, R> void unary(
+            MethodDescriptor<Q, R> method,
+            Action action,
+            ToLongFunction<Q> deadlineNanos,
+            UnaryCalls.Operation<Q, R> operation) {
         service.addMethod(
                 method,
                 new UnaryCalls<>(

@@ -34,8 +34,6 @@ import java.util.function.Supplier;
 
 /** Publish and PublishBatch. */
 final class PublishOperations {
-    /** Leaves room in a command for what a delivery adds. Only thousands of tiny attributes reach it. */
-    private static final int ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 64 * 1024;
 
     /** Fits a command, and leaves each of 100 messages room for its trace header, subject and ids. */
     private static final int BATCH_ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 192 * 1024;
@@ -64,10 +62,15 @@ final class PublishOperations {
                     List.of(publications.of(entry, topic.isFifo(), call.account(), "", request.getTraceHeader()));
             CallId id = routing.id(call, request.getRequestId(), ApiOperation.PUBLISH, topic.name());
             return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
-                    .thenApply(numbers -> PublishResponse.newBuilder()
-                            .setMessageId(routing.messageIds().of(topic.id(), numbers.get(0)))
+                    .thenApply(published -> PublishResponse.newBuilder()
+                            .setMessageId(routing.messageIds()
+                                    .of(topic.id(), published.numbers().getFirst()))
                             .setSequenceNumber(Publications.sequenceNumber(
-                                    topic.isFifo(), routing.messageIds(), topic.id(), numbers.get(0)))
+                                    topic.isFifo(),
+                                    routing.messageIds(),
+                                    topic.id(),
+                                    published.numbers().getFirst()))
+                            .setReplayed(!published.replayed().isEmpty())
                             .build());
         });
     }
@@ -116,7 +119,11 @@ final class PublishOperations {
             }
         }
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.PUBLISH_BATCH, topic.name());
-        return append(call, topic, id, messages, tooLong).thenApply(numbers -> {
+        return append(call, topic, id, messages, tooLong).thenApply(published -> {
+            List<Long> numbers = published.numbers();
+            published
+                    .replayed()
+                    .forEach(index -> response.getSuccessfulBuilder(index).setReplayed(true));
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)
                         .setMessageId(routing.messageIds().of(topic.id(), numbers.get(i)))
@@ -127,11 +134,11 @@ final class PublishOperations {
         });
     }
 
-    private CompletableFuture<List<Long>> append(
+    private CompletableFuture<TopicReply.Published> append(
             ApiCall call, LocatedResource topic, CallId id, List<Publication> messages, Supplier<ApiFailure> tooLong) {
         IntSummaryStatistics bytes =
                 messages.stream().mapToInt(message -> message.payload().size()).summaryStatistics();
-        if (bytes.getMax() > ENCODED_BYTES_MAX || bytes.getSum() > BATCH_ENCODED_BYTES_MAX) {
+        if (bytes.getMax() > Publications.ENCODED_BYTES_MAX || bytes.getSum() > BATCH_ENCODED_BYTES_MAX) {
             throw tooLong.get();
         }
         boolean ignoresLimits = call.ignoresLimits() && routing.format(topic.tablet()) >= Format.UNLIMITED_PUBLISHES;
@@ -140,17 +147,17 @@ final class PublishOperations {
                     if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.MESSAGE_TOO_LONG) {
                         throw tooLong.get();
                     }
-                    List<Long> numbers = TopicErrors.expect(TopicReply.Published.class, reply)
-                            .numbers();
+                    TopicReply.Published published = TopicErrors.expect(TopicReply.Published.class, reply);
                     TopicErrors.require(
-                            numbers.size() == messages.size(), "RequestId Reason: another call has used it");
-                    return numbers;
+                            published.numbers().size() == messages.size(),
+                            "RequestId Reason: another call has used it");
+                    return published;
                 });
     }
 
     /** Refuses what is far too long before any of it is parsed. The exact limit is the topic's. */
     private static void requireSize(List<PublishBatchRequestEntry> entries, Supplier<ApiFailure> tooLong) {
-        if (entries.stream().mapToLong(entry -> entry.getMessage().length()).sum() > ENCODED_BYTES_MAX) {
+        if (entries.stream().mapToLong(entry -> entry.getMessage().length()).sum() > Publications.ENCODED_BYTES_MAX) {
             throw tooLong.get();
         }
     }
@@ -177,7 +184,11 @@ final class PublishOperations {
                 .setMessageStructure(request.getMessageStructure())
                 .putAllMessageAttributes(request.getMessageAttributesMap())
                 .setMessageGroupId(request.getMessageGroupId())
-                .setMessageDeduplicationId(request.getMessageDeduplicationId());
+                .setMessageDeduplicationId(request.getMessageDeduplicationId())
+                .setIdempotencyKey(request.getIdempotencyKey());
+        if (request.hasIdempotencyWindowSeconds()) {
+            entry.setIdempotencyWindowSeconds(request.getIdempotencyWindowSeconds());
+        }
         if (request.hasSubject()) {
             entry.setSubject(request.getSubject());
         }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * permitted.
  */
 public final class MoveRunner implements TimedDuty.Step {
-    private static final CompletableFuture<Reply> DONE = CompletableFuture.completedFuture(Reply.Done.DONE);
+    private static final CompletableFuture<Boolean> UNTIL_NEXT_TICK = CompletableFuture.completedFuture(false);
 
     /** Short enough that the limit per step does not restrict a move's maximum rate. */
     private static final long TICK_MILLIS = 100;
@@ -53,8 +53,7 @@ public final class MoveRunner implements TimedDuty.Step {
     public CompletableFuture<Boolean> run(ResourceId resource) {
         return permissions
                 .thenComposeAsync(ready -> isPermitted(resource, ready), context.executor())
-                .thenCompose(permitted -> permitted ? step(resource) : DONE)
-                .thenApply(done -> false);
+                .thenCompose(permitted -> permitted ? step(resource) : UNTIL_NEXT_TICK);
     }
 
     /** Without a running move, a step only tells this leader that there is none. */
@@ -71,15 +70,16 @@ public final class MoveRunner implements TimedDuty.Step {
                 .orElseGet(() -> CompletableFuture.completedFuture(true));
     }
 
-    private CompletableFuture<Reply> step(ResourceId resource) {
+    /** Completes with whether the next step may follow at once. */
+    private CompletableFuture<Boolean> step(ResourceId resource) {
         return context.propose(new QueueCommand.ContinueMove(resource))
                 .thenCompose(reply -> reply instanceof QueueReply.SelectiveMoveStep pick
                         ? search(resource, pick, new SelectedMessages(pick))
-                        : DONE);
+                        : UNTIL_NEXT_TICK);
     }
 
     /** Searches for the messages that a selective move takes, without blocking the log, and proposes to move them. */
-    private CompletableFuture<Reply> search(
+    private CompletableFuture<Boolean> search(
             ResourceId resource, QueueReply.SelectiveMoveStep pick, SelectedMessages so) {
         Query read = new QueueQuery.Browse(
                 resource,
@@ -91,10 +91,21 @@ public final class MoveRunner implements TimedDuty.Step {
                 Limits.BROWSE_SCANNED_MAX);
         return context.tablets().query(context.tablet(), read).thenCompose(reply -> {
             if (!(reply instanceof QueueReply.Browsed seen)) {
-                return DONE;
+                return UNTIL_NEXT_TICK;
             }
             SelectedMessages more = so.with(seen);
-            return more.isEnough() ? context.propose(more.command(resource)) : search(resource, pick, more);
+            return more.isEnough()
+                    ? propose(more.command(resource)).thenApply(done -> pick.most() == Limits.MOVED_PER_ENTRY_MAX)
+                    : search(resource, pick, more);
         });
+    }
+
+    private CompletableFuture<Reply> propose(QueueCommand.MoveSelected command) {
+        return context.propose(command)
+                .thenComposeAsync(
+                        reply -> reply instanceof QueueReply.NotReached
+                                ? propose(command)
+                                : CompletableFuture.completedFuture(reply),
+                        context.executor());
     }
 }

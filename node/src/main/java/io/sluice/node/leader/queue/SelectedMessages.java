@@ -11,10 +11,9 @@ import java.util.List;
 
 /**
  * The messages found so far for one step of a selective move. Messages in flight are included, because the move must
- * record that it skipped them, but only visible ones count towards the number to move. So the search continues until it
- * has enough visible messages or as many as fit one command.
+ * record that it skipped them, but only the others count towards the number to move. So the search continues until it has enough of those or as many as fit one command.
  *
- * @param visible number of visible messages found
+ * @param visible number of found messages that are not in flight
  */
 record SelectedMessages(
         QueueReply.SelectiveMoveStep pick,
@@ -40,7 +39,7 @@ record SelectedMessages(
         List<Long> all = new ArrayList<>(sequences);
         seen.messages().forEach(message -> all.add(message.sequence()));
         int found = (int) seen.messages().stream()
-                .filter(message -> message.state() == BrowsedState.VISIBLE)
+                .filter(message -> message.state() != BrowsedState.IN_FLIGHT)
                 .count();
         return new SelectedMessages(pick, all, visible + found, seen.next(), seen.more(), scanned + seen.scanned());
     }

@@ -57,10 +57,8 @@ public final class QuotaGuard implements LocalTablets {
         if (!call.command().addsData()) {
             return leader.execute(tablet, call);
         }
-        CompletableFuture<Reply> reply = writtenResource(call.command())
-                .flatMap(owners)
-                .filter(owner ->
-                        owner.isOverQuota() && leader.leads(tablet) && !tablets.answered(tablet, call.requestId()))
+        CompletableFuture<Reply> reply = ownerOverQuota(call.command())
+                .filter(owner -> leader.leads(tablet) && !tablets.answered(tablet, call.requestId()))
                 .map(owner -> refuseUnlessApplied(tablet, call, owner))
                 .orElseGet(() -> leader.execute(tablet, call));
         var unused = reply.thenAccept(refusals::count);
@@ -81,6 +79,17 @@ public final class QuotaGuard implements LocalTablets {
         return query instanceof CatalogQuery.GetUsage asked
                 ? reply.thenCompose(rows -> usage.answer(asked, (CatalogReply.Usage) rows))
                 : reply;
+    }
+
+    private Optional<AccountState> ownerOverQuota(Command command) {
+        return command instanceof QueueCommand.DeleteAndSend delete
+                ? delete.outputs()
+                        .map(output -> output.target().resource())
+                        .distinct()
+                        .flatMap(target -> owners.apply(target).stream())
+                        .filter(AccountState::isOverQuota)
+                        .findFirst()
+                : writtenResource(command).flatMap(owners).filter(AccountState::isOverQuota);
     }
 
     /** The resource that a user's command adds bytes to. What the cluster has acknowledged already may move on. */

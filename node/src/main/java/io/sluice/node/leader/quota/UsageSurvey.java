@@ -92,8 +92,10 @@ final class UsageSurvey {
                     size -> cluster.name(size.resource())
                             .filter(any -> counts(size.resource(), tablet))
                             .ifPresent(name -> {
-                                byAccount.merge(name.account(), size, ResourceSize::plus);
-                                largest.add(new ResourceUsage(name, size, 0));
+                                byAccount.merge(name.account(), size.forAccount(), ResourceSize::plus);
+                                if (size.messages() > 0) {
+                                    largest.add(new ResourceUsage(name, size, 0));
+                                }
                             }));
             heard.put(tablet, new Heard(nowMillis, Optional.of(byAccount)));
             return pages;

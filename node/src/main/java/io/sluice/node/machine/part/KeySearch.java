@@ -75,8 +75,13 @@ public final class KeySearch {
             new Searched<>(TabletTables.OUTBOX, (search, key, row) -> {
                 if (row.message() instanceof OutboxMessage.Message moving) {
                     search.add(moving.snapshot().payload(), moving.to(), "messages");
+                } else if (row.message() instanceof OutboxMessage.OfOutput waiting) {
+                    search.add(waiting.output().payload(), waiting.to(), "outputs on their way");
                 }
             }));
+
+    /** The number of the last table. Its outputs go to the journals of topics, which come before it. */
+    public static final int OUTBOX = TABLES.size() - 1;
 
     private final Set<KeyUse> uses = new LinkedHashSet<>();
     private final BooleanSupplier goesOn;

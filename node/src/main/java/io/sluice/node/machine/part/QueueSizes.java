@@ -37,6 +37,6 @@ public final class QueueSizes {
     }
 
     private static ResourceSize of(ResourceId queue, long messages, StoredSize sized, QueueLimits limits) {
-        return new ResourceSize(queue, messages, sized.bytes(), messages - sized.messages(), Long.MAX_VALUE, limits);
+        return new ResourceSize(queue, messages, sized.bytes(), messages - sized.messages(), Long.MAX_VALUE, limits, 0);
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.BiFunction;
 public final class SizeScan {
     static final int ROWS_MAX = 1_000;
 
-    private static final int TABLES = 4;
+    private static final int TABLES = 5;
 
     private final View view;
     private final ResourceId end;
@@ -51,12 +51,13 @@ public final class SizeScan {
     private void read(SizePosition from) {
         switch (from.table()) {
             case 0 ->
-                readQueues(
+                readWhole(
                         QueueTables.STATES,
                         from,
-                        (queue, row) -> QueueSizes.of(queue, row, limits(queue, row.messages())));
+                        (queue, row) -> QueueSizes.of(queue, row, limits(queue, row.messages()))
+                                .withKeys(row.keys().count()));
             case 1 ->
-                readQueues(
+                readWhole(
                         ScheduleTables.STATES,
                         from,
                         (queue, row) -> QueueSizes.of(queue, row, limits(queue, row.count())));
@@ -66,7 +67,7 @@ public final class SizeScan {
                         from,
                         (resource, row) ->
                                 ResourceSize.of(resource, row.next() - row.first(), row.bytes(), row.oldestMillis()));
-            default ->
+            case 3 ->
                 readParts(
                         TopicTables.BACKLOGS,
                         from,
@@ -75,10 +76,16 @@ public final class SizeScan {
                                 (long) row.waiting() + row.failed(),
                                 row.waitingBytes() + row.failedBytes(),
                                 Long.MAX_VALUE));
+            default ->
+                readWhole(
+                        TopicTables.STATES,
+                        from,
+                        (topic, row) -> ResourceSize.of(topic, 0, 0, Long.MAX_VALUE)
+                                .withKeys(row.keys().count()));
         }
     }
 
-    private <V> void readQueues(
+    private <V> void readWhole(
             Table<Keys.OfResource, V> table, SizePosition from, BiFunction<ResourceId, V, ResourceSize> size) {
         view.scan(
                 table,
@@ -101,7 +108,7 @@ public final class SizeScan {
     private boolean add(SizePosition position, ResourceSize size) {
         if (rows++ == ROWS_MAX) {
             next = Optional.of(position);
-        } else if (size.messages() > 0) {
+        } else if (size.messages() > 0 || size.keyBytes() > 0) {
             sizes.add(size);
         }
         return next.isEmpty();

@@ -12,8 +12,11 @@ import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.RedriveId;
@@ -71,24 +74,24 @@ final class IncomingMessages {
             return;
         }
         Optional<RedriveSource> source = by.map(redrive -> new RedriveSource(redrive, snapshot.withoutPayload()));
+        Optional<MessageOrigin> movedAs = Optional.of(snapshot.origin().withIdentitiesOnly())
+                .filter(any -> context.moment().format()
+                        >= (to.settings().isFifo() ? Format.KEPT_FIFO_IDS : Format.FIRST_IDS));
+        MessageRow row = new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source, movedAs);
         if (to.settings().isFifo()) {
-            FifoArrivals.moved(snapshot, source, to, context);
+            FifoArrivals.moved(snapshot, row, to, context);
             Traces.came(last(to), from, to, context);
             return;
         }
         if (source.isPresent()) {
             HeldMessages held = new HeldMessages(to, context.tx(), context.nowMillis());
-            long sequence = new StandardSends(to, held, context)
-                    .show(
-                            new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source),
-                            snapshot.group(),
-                            snapshot.priority());
+            long sequence = new StandardSends(to, held, context).show(row, snapshot.group(), snapshot.priority());
             Traces.came(sequence, from, to, context);
             QueueLevel.storeAndReport(to, context);
             return;
         }
         long sequence = new StandardSends(to, context)
-                .append(snapshot.payload(), 0, OptionalLong.empty(), snapshot.group(), snapshot.priority());
+                .append(row, 0, OptionalLong.empty(), snapshot.group(), snapshot.priority());
         Traces.came(sequence, from, to, context);
         QueueLevel.storeAndReport(to, context);
     }
@@ -109,5 +112,26 @@ final class IncomingMessages {
                         .map(new StandardSends(ledger, held, context)::send)
                         .toList()));
         return reply instanceof QueueReply.Sent;
+    }
+
+    /** Adds an output like a send that its queue does not check again; false if the queue is missing. */
+    static boolean output(Output output, String from, ApplyContext context) {
+        Outgoing message = new Outgoing(
+                output.payload(),
+                0,
+                output.delayMillis(),
+                output.groupId(),
+                output.deduplicationId(),
+                false,
+                output.ttlMillis(),
+                Optional.empty(),
+                output.priority());
+        Reply reply = QueueRuleRunner.run(
+                output.target().resource(), context, fifo -> FifoRules.accept(message, from, fifo), (ledger, held) -> {
+                    long sequence = new StandardSends(ledger, held, context).append(message);
+                    Traces.came(sequence, from, ledger, context);
+                    return new QueueReply.SentOne(sequence);
+                });
+        return reply instanceof QueueReply.SentOne;
     }
 }

@@ -1,6 +1,7 @@
 package io.sluice.node.machine.queue;
 
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageRemoval;
@@ -75,12 +76,13 @@ final class MoveRules {
                 .filter(number -> number == command.number())
                 .flatMap(number -> Moves.get(context.tx(), command.queue(), number))
                 .filter(row -> row.selection().isPresent());
+        boolean[] reached = {true};
         move.ifPresent(row -> onDepartures(
                 command.queue(),
                 context,
-                (ledger, removal) ->
+                (ledger, removal) -> reached[0] =
                         new SelectiveMoveStep(ledger, removal, context, command.number()).take(command, row)));
-        return Reply.Done.DONE;
+        return reached[0] ? Reply.Done.DONE : new QueueReply.NotReached();
     }
 
     /** Runs a step on a queue after processing what is due, unless messages past their retention may be left. */

@@ -49,14 +49,7 @@ public final class QueueInbox implements OutboxRules {
         } else {
             Moves.inherited(message, to.resource(), to.tablet(), context);
         }
-        boolean arrived;
-        if (to.resource().equals(message.to())) {
-            arrived = context.forward(message, to);
-        } else {
-            new Routes(context.tx(), message).left(message.residence(), true);
-            arrived = context.deliver(to.tablet(), message.to(to.resource()));
-        }
-        if (arrived && !message.isDeadLetter()) {
+        if (context.redirect(message, to) && !message.isDeadLetter()) {
             Moves.settled(message, false, context);
         }
     }

@@ -5,7 +5,6 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.machine.ApplyContext;
@@ -21,17 +20,15 @@ import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.SendKeys;
 import io.sluice.node.machine.queue.ledger.SizeLimits;
-import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
 import io.sluice.node.machine.queue.schedule.ScheduleRules;
 import io.sluice.node.machine.queue.standard.Deliveries;
-import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
 import io.sluice.node.machine.queue.standard.TenantChanges;
 import io.sluice.node.model.DeliveryItem;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Outgoing;
@@ -40,7 +37,6 @@ import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
-import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.ScheduleTables;
 import java.util.ArrayList;
@@ -81,8 +77,9 @@ public final class QueueMachine implements KindRules {
             case QueueCommand.Configure configure -> QueueCreation.configure(configure, context);
             case QueueCommand.Send send -> send(send, context);
             case QueueCommand.Receive receive -> receive(receive, context);
-            case QueueCommand.Delete delete -> delete(delete, context);
-            case QueueCommand.ChangeVisibility change -> changeVisibility(change, context);
+            case QueueCommand.Delete delete -> DeleteRules.delete(delete, context);
+            case QueueCommand.DeleteAndSend delete -> DeleteRules.deleteAndSend(delete, context);
+            case QueueCommand.ChangeVisibility change -> VisibilityRules.change(change, context);
             case QueueCommand.Purge purge -> QueueRemoval.purge(purge, context);
             case QueueCommand.StartMove start -> MoveRules.start(start, context);
             case QueueCommand.MoveSelected move -> MoveRules.picked(move, context);
@@ -104,7 +101,7 @@ public final class QueueMachine implements KindRules {
                 return refusal.get();
             }
             StandardSends sends = new StandardSends(ledger, held, context);
-            SendKeys keys = new SendKeys(ledger, context.tx(), context.nowMillis());
+            SendKeys keys = new SendKeys(ledger, context);
             List<Reply> replies = new ArrayList<>(command.messages().size());
             for (Outgoing message : command.messages()) {
                 replies.add(keys.once(message.key(), () -> sends.send(message)));
@@ -123,73 +120,6 @@ public final class QueueMachine implements KindRules {
                             ? new Deliveries(ledger, held, context).receive(command)
                             : new QueueReply.Received(List.of(), ThrottleReason.EXPIRING);
                 });
-    }
-
-    /**
-     * Any receipt deletes its message, even after the lease has expired: the work was done. A receipt that deletes
-     * nothing succeeds too.
-     */
-    private Reply delete(QueueCommand.Delete command, ApplyContext context) {
-        return QueueRuleRunner.run(
-                command, context, fifo -> FifoRules.delete(command, fifo, context), (ledger, held) -> {
-                    List<Reply> replies = new ArrayList<>(command.receipts().size());
-                    for (Receipt receipt : command.receipts()) {
-                        if (command.strict() && !held.leases(receipt)) {
-                            replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
-                            continue;
-                        }
-                        held.find(receipt.sequence())
-                                .filter(row -> row.leases() == receipt.lease()
-                                        || (context.moment().format() >= Format.ANY_RECEIPT_DELETES
-                                                && receipt.lease() > 0
-                                                && receipt.lease() < row.leases()))
-                                .ifPresent(row -> {
-                                    held.remove(receipt.sequence(), row);
-                                    Traces.deleted(receipt, ledger, context);
-                                });
-                        replies.add(Reply.Done.DONE);
-                    }
-                    return new QueueReply.Settled(replies);
-                });
-    }
-
-    private Reply changeVisibility(QueueCommand.ChangeVisibility command, ApplyContext context) {
-        Function<FifoQueue, Reply> inFifo = fifo -> FifoRules.changeVisibility(command, fifo);
-        return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
-            List<Reply> replies = new ArrayList<>(command.changes().size());
-            for (QueueCommand.VisibilityChange change : command.changes()) {
-                if (command.strict() && !held.leases(change.receipt())) {
-                    replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
-                } else {
-                    replies.add(hide(command, change, held, context));
-                }
-            }
-            return new QueueReply.Settled(replies);
-        });
-    }
-
-    /** On standard queues an older receipt of the same message still works (AWS-validated behaviour). */
-    private static Reply hide(
-            QueueCommand.ChangeVisibility command,
-            QueueCommand.VisibilityChange change,
-            HeldMessages held,
-            ApplyContext context) {
-        Optional<MessageStateRow> row = held.find(change.receipt().sequence());
-        if (row.isEmpty() || row.get().leases() < change.receipt().lease()) {
-            return new Reply.Rejected(RejectionCode.MESSAGE_GONE, "");
-        }
-        if (LeaseChange.returnsUnseen(command, change, row.get().history(), context)) {
-            held.returnUnseen(change.receipt().sequence());
-            return Reply.Done.DONE;
-        }
-        LeaseChange lease =
-                LeaseChange.of(command, change, row.get().dueMillis(), row.get().history(), context);
-        if (lease.dueMillis() > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
-            return new Reply.Rejected(
-                    RejectionCode.HIDDEN_TOO_LONG, Long.toString(Limits.VISIBILITY_MILLIS_MAX / 1000));
-        }
-        held.extend(change.receipt().sequence(), row.get(), lease);
-        return Reply.Done.DONE;
     }
 
     private Reply reportUnreadable(QueueCommand.ReportUnreadable command, ApplyContext context) {
@@ -227,6 +157,11 @@ public final class QueueMachine implements KindRules {
     @Override
     public boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
         return IncomingMessages.delivered(resource, items, context);
+    }
+
+    @Override
+    public boolean accept(Output output, String from, ApplyContext context) {
+        return IncomingMessages.output(output, from, context);
     }
 
     @Override
@@ -272,7 +207,7 @@ public final class QueueMachine implements KindRules {
     }
 
     private static void forgetKeys(QueueLedger ledger, ApplyContext context) {
-        new SendKeys(ledger, context.tx(), context.nowMillis()).forget(Limits.SETTLED_PER_ENTRY_MAX);
+        new SendKeys(ledger, context).forget(Limits.SETTLED_PER_ENTRY_MAX);
     }
 
     @Override

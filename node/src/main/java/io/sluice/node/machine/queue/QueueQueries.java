@@ -120,7 +120,8 @@ public final class QueueQueries {
                                 row.failure(),
                                 row.selection(),
                                 row.terms().creator(),
-                                row.state().isUnderWay() ? row.progress().sources() : List.of())));
+                                row.state().isUnderWay() ? row.progress().sources() : List.of(),
+                                row.terms().discards())));
         return new QueueReply.Moves(moves);
     }
 

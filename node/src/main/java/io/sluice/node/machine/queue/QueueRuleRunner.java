@@ -36,12 +36,12 @@ final class QueueRuleRunner {
     }
 
     /** Runs a rule that no user requested, so it is not traced. */
-    static void run(
+    static Reply run(
             ResourceId queue,
             ApplyContext context,
             Function<FifoQueue, Reply> inFifo,
             BiFunction<QueueLedger, HeldMessages, Reply> inStandard) {
-        run(queue, context, inFifo, inStandard, (reply, ledger) -> {});
+        return run(queue, context, inFifo, inStandard, (reply, ledger) -> {});
     }
 
     private static Reply run(

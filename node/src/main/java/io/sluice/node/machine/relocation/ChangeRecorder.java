@@ -131,6 +131,7 @@ public final class ChangeRecorder implements Tx {
         ResourceId queue = relocation.resource();
         return switch (message) {
             case OutboxMessage.Message moved -> moved.from().equals(queue);
+            case OutboxMessage.OfOutput output -> output.from().equals(queue);
             case OutboxMessage.Moving moving -> moving.queue().equals(queue);
             case OutboxMessage.Link link -> link.source().equals(queue);
             case OutboxMessage.CopyPart _, OutboxMessage.DiscardCopy _ -> false;

@@ -57,7 +57,7 @@ public final class Residences {
     }
 
     /** Whether a queue of this tablet takes a message of another queue now. */
-    public static boolean takes(View view, OutboxMessage.Message message, TabletId from, long nowMillis) {
+    public static boolean takes(View view, OutboxMessage.Routed message, TabletId from, long nowMillis) {
         return RelocationTables.last(view)
                 .map(last -> from.equals(MessageOrigin.HERE)
                         ? !holds(last, message.to(), nowMillis)
@@ -87,7 +87,7 @@ public final class Residences {
     /** The log time of a queue never goes back, so its target waits for that of the source if it is close. */
     private static boolean mustWait(RelocationRow last, OutboxMessage message, long nowMillis) {
         return switch (message) {
-            case OutboxMessage.Message moved -> holds(last, moved.to(), nowMillis);
+            case OutboxMessage.Routed routed -> holds(last, routed.to(), nowMillis);
             case OutboxMessage.CopyPart part ->
                 part.last()
                         && last.stage() == RelocationRow.Stage.RECEIVING

@@ -1,6 +1,8 @@
 package io.sluice.node.machine.relocation;
 
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -24,18 +26,16 @@ public final class Routes {
     private final Keys.InResource key;
     private final List<RouteRow.Leg> legs;
 
-    public Routes(Tx tx, OutboxMessage.Message message) {
+    public Routes(Tx tx, OutboxMessage.Routed message) {
         this.tx = tx;
         this.key = key(message.from(), message.to());
         this.legs = new ArrayList<>(legs(tx, key));
     }
 
-    /** The tablet to which a new message would be sent. */
-    public static TabletId channel(View view, ResourceId from, ResourceId to, TabletId assumed) {
-        return legs(view, key(from, to)).stream()
-                .findFirst()
-                .map(RouteRow.Leg::tablet)
-                .orElse(assumed);
+    /** Whether so many messages wait in the channel that a new one would take, that its sender should wait. */
+    public static boolean isFull(View view, ResourceId from, ResourceId to, TabletId assumed) {
+        List<RouteRow.Leg> legs = legs(view, key(from, to));
+        return Outbox.waiting(view, legs.isEmpty() ? assumed : legs.getFirst().tablet()) >= Limits.OUTBOX_CHANNEL_MAX;
     }
 
     public static void drop(Tx tx, ResourceId from) {

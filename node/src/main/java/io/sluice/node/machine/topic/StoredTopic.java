@@ -4,6 +4,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.machine.part.KeptKeys;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -15,6 +16,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.sendkey.KeysCount;
 import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicRow;
 import io.sluice.node.state.topic.TopicStateRow;
@@ -120,12 +122,16 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
                 .map(oldest ->
                         downtimes.after(oldest.millis(), Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS))
                 .orElse(Long.MAX_VALUE);
+        KeysCount keys = now.state.keys();
+        long forgetKeys = keys.count() == 0
+                ? Long.MAX_VALUE
+                : downtimes.logMillis(keys.floorMillis() + Limits.KEY_FORGET_LATE_MILLIS);
         long trim = archive.isEmpty()
                 ? Long.MAX_VALUE
                 : downtimes.after(archive.oldestMillis(), now.settings().archiveMillis() + TRIM_DELAY_MILLIS);
         return Stream.concat(nextExpiry(view).stream(), nextCleanup(view).stream())
                 .map(due -> downtimes.logMillis(due.dueMillis()))
-                .reduce(Math.min(forget, postponeTrim.applyAsLong(trim)), Math::min);
+                .reduce(Math.min(Math.min(forget, forgetKeys), postponeTrim.applyAsLong(trim)), Math::min);
     }
 
     void scheduleSweep(ApplyContext context) {
@@ -189,6 +195,9 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
                     List.of(TopicTables.SHARED_PAYLOADS, TopicTables.PAYLOAD_USES, TopicTables.PAYLOAD_REFERENCES)) {
                 tx.deleteRange(table, new Keys.InLine(id, 0, 0), new Keys.InLine(id, -1L, 0));
             }
+        }
+        if (!state.keys().equals(KeysCount.NONE)) {
+            KeptKeys.clear(id, tx);
         }
         Journal.drop(tx, id);
     }

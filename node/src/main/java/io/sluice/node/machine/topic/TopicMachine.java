@@ -13,6 +13,7 @@ import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.part.Journal;
 import io.sluice.node.machine.part.NamedValues;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.model.topic.WrittenPolicies;
@@ -229,6 +230,15 @@ public final class TopicMachine implements KindRules {
         return Reply.Done.DONE;
     }
 
+    @Override
+    public boolean accept(Output output, String from, ApplyContext context) {
+        Optional<StoredTopic> target = StoredTopic.find(
+                        context.tx(), output.target().resource())
+                .filter(topic -> !topic.state().deleted());
+        target.ifPresent(topic -> new PublishRules(topic, context).accept(output));
+        return target.isPresent();
+    }
+
     /** A topic disappears for its users at once, but its rows stay until its acknowledged messages are delivered. */
     @Override
     public void drop(ResourceId resource, ApplyContext context) {
@@ -246,6 +256,7 @@ public final class TopicMachine implements KindRules {
     public void sweep(ResourceId resource, ApplyContext context) {
         StoredTopic.find(context.tx(), resource).ifPresent(topic -> {
             new Deduplication(topic, context).forgetExpired();
+            new PublishKeys(topic, context).forgetExpired();
             new SubscriptionRules(topic, context).expireUnconfirmed();
             new OutboundRules(topic, context).cleanUp();
             long horizonMillis = Math.min(

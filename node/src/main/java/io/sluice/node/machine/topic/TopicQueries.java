@@ -56,7 +56,8 @@ final class TopicQueries {
                                 context.downtimes()
                                         .before(
                                                 context.nowMillis(),
-                                                topic.settings().archiveMillis()))));
+                                                topic.settings().archiveMillis())),
+                        topic.journal().bytes()));
     }
 
     private Reply getSubscription(TopicQuery.GetSubscription query, ReadContext context) {

@@ -52,6 +52,8 @@ public record WorkLimit(long rows, long rangesDeleted, long bytes) {
             return receive.messagesMax();
         } else if (command instanceof QueueCommand.Delete delete) {
             return delete.receipts().size();
+        } else if (command instanceof QueueCommand.DeleteAndSend delete) {
+            return delete.deletions().size() + (int) delete.outputs().count();
         } else if (command instanceof QueueCommand.ChangeVisibility change) {
             return change.changes().size();
         } else if (command instanceof QueueCommand.MoveSelected move) {

@@ -12,10 +12,17 @@ import java.util.List;
  * @param failed failed receives, oldest first; the newest {@link Limits#ATTEMPTS_KEPT_MAX}
  * @param unseen leases that were returned before any handler saw the message. They do not count as receives, but their
  *     numbers are not used again, or a late request with such a receipt would hit the next consumer
- * @param handlerTimeout whether a pipe holds the message, and its handler has set the visibility timeout
+ * @param handlerTimeout whether the handler has set the visibility timeout of this lease; kept only if a pipe holds the
+ *     message, or its queue has a {@link RetryPolicy}
+ * @param rejected whether its last consumer has rejected it, and it has not become a dead letter yet
  */
 public record MessageHistory(
-        long endMillis, String holder, List<ReceiveFailure> failed, long unseen, boolean handlerTimeout) {
+        long endMillis,
+        String holder,
+        List<ReceiveFailure> failed,
+        long unseen,
+        boolean handlerTimeout,
+        boolean rejected) {
     public static final MessageHistory PLAIN = new MessageHistory(0, "", List.of(), 0);
 
     public MessageHistory {
@@ -23,11 +30,20 @@ public record MessageHistory(
     }
 
     public MessageHistory(long endMillis, String holder, List<ReceiveFailure> failed, long unseen) {
-        this(endMillis, holder, failed, unseen, false);
+        this(endMillis, holder, failed, unseen, false, false);
     }
 
     public MessageHistory withHandlerTimeout() {
-        return new MessageHistory(endMillis, holder, failed, unseen, true);
+        return new MessageHistory(endMillis, holder, failed, unseen, true, rejected);
+    }
+
+    public MessageHistory asRejected() {
+        return new MessageHistory(endMillis, holder, failed, unseen, handlerTimeout, true);
+    }
+
+    /** Whether the failure of the receive with this number is recorded. */
+    public boolean hasFailed(long receive) {
+        return !failed.isEmpty() && failed.getLast().receive() == receive;
     }
 
     /** History of a message with its own lifetime. */
@@ -47,20 +63,20 @@ public record MessageHistory(
 
     /** Copy with this lease holder; empty for none. */
     public MessageHistory heldBy(String newHolder) {
-        return holder.equals(newHolder) && !handlerTimeout
+        return holder.equals(newHolder) && !handlerTimeout && !rejected
                 ? this
                 : new MessageHistory(endMillis, newHolder, failed, unseen);
     }
 
     /** Copy with this failure added and without a lease holder. Each receive fails at most once. */
     public MessageHistory failed(ReceiveFailure failure) {
-        if (!failed.isEmpty() && failed.get(failed.size() - 1).receive() == failure.receive()) {
-            return heldBy("");
+        if (hasFailed(failure.receive())) {
+            return new MessageHistory(endMillis, "", failed, unseen, false, rejected);
         }
         List<ReceiveFailure> all = new ArrayList<>(failed);
         all.add(failure);
         int tooMany = Math.max(0, all.size() - Limits.ATTEMPTS_KEPT_MAX);
-        return new MessageHistory(endMillis, "", all.subList(tooMany, all.size()), unseen);
+        return new MessageHistory(endMillis, "", all.subList(tooMany, all.size()), unseen, false, rejected);
     }
 
     /** Copy without a lease holder, whose lease does not count. */

@@ -13,6 +13,9 @@ public record ReceiveFailure(long receive, long receivedMillis, long endedMillis
     /** The consumer returned the message without a reason. */
     public static final String RELEASED = "released";
 
+    /** The consumer rejected the message without a reason. */
+    public static final String REJECTED = "rejected";
+
     /** The visibility timeout expired. */
     public static final String TIMED_OUT = "timeout";
 }

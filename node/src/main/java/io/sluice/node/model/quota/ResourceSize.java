@@ -2,6 +2,7 @@ package io.sluice.node.model.quota;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import java.util.Comparator;
 
@@ -11,6 +12,7 @@ import java.util.Comparator;
  * @param messages messages, schedules or records
  * @param withoutSize messages that {@code bytes} leaves out, because they are older than {@link Format#QUOTAS}
  * @param oldestMillis log time of the oldest record of its journals; {@link Long#MAX_VALUE} if there is none
+ * @param keyBytes what its idempotency keys count as: towards its account's quota, but not towards its own limits
  */
 public record ResourceSize(
         ResourceId resource,
@@ -18,7 +20,8 @@ public record ResourceSize(
         long bytes,
         long withoutSize,
         long oldestMillis,
-        @Proto(absent = "NONE") QueueLimits limits) {
+        @Proto(absent = "NONE") QueueLimits limits,
+        long keyBytes) {
     public static final ResourceSize EMPTY = of(new ResourceId(0), 0, 0, Long.MAX_VALUE);
 
     /** Where sizes are compared, a message without one is taken to have so many bytes. */
@@ -30,7 +33,17 @@ public record ResourceSize(
             .thenComparing(ResourceSize::resource);
 
     public static ResourceSize of(ResourceId resource, long messages, long bytes, long oldestMillis) {
-        return new ResourceSize(resource, messages, bytes, 0, oldestMillis, QueueLimits.NONE);
+        return new ResourceSize(resource, messages, bytes, 0, oldestMillis, QueueLimits.NONE, 0);
+    }
+
+    public ResourceSize withKeys(long keys) {
+        return new ResourceSize(
+                resource, messages, bytes, withoutSize, oldestMillis, limits, keys * Limits.KEY_COUNTED_BYTES);
+    }
+
+    /** With its keys among its bytes. */
+    public ResourceSize forAccount() {
+        return new ResourceSize(resource, messages, bytes + keyBytes, withoutSize, oldestMillis, limits, 0);
     }
 
     /** With another part of the same resource. */
@@ -41,11 +54,12 @@ public record ResourceSize(
                 bytes + part.bytes,
                 withoutSize + part.withoutSize,
                 Math.min(oldestMillis, part.oldestMillis),
-                limits.equals(QueueLimits.NONE) ? part.limits : limits);
+                limits.equals(QueueLimits.NONE) ? part.limits : limits,
+                keyBytes + part.keyBytes);
     }
 
     public ResourceSize withOldestMillis(long millis) {
-        return new ResourceSize(resource, messages, bytes, withoutSize, millis, limits);
+        return new ResourceSize(resource, messages, bytes, withoutSize, millis, limits, keyBytes);
     }
 
     /** Whether it is a queue that has reached a limit. */

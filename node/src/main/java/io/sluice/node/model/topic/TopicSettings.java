@@ -15,10 +15,14 @@ public record TopicSettings(String account, String name, SortedMap<String, Strin
     public static final String SIZE_MAX = "MaximumMessageSize";
     public static final String POLICY = "Policy";
 
+    /** Not on AWS: how long an idempotency key is remembered by default, in seconds. */
+    public static final String KEY_WINDOW = "IdempotencyWindow";
+
     /** Stored as a number of days. */
     public static final String ARCHIVE = WrittenPolicies.ARCHIVE;
 
     private static final int SIZE_BYTES_DEFAULT = 262_144;
+    private static final long KEY_WINDOW_MILLIS_DEFAULT = 86_400_000;
 
     public TopicSettings {
         attributes = new TreeMap<>(attributes);
@@ -39,6 +43,12 @@ public record TopicSettings(String account, String name, SortedMap<String, Strin
 
     public int sizeBytesMax() {
         return attributes.containsKey(SIZE_MAX) ? Integer.parseInt(attribute(SIZE_MAX)) : SIZE_BYTES_DEFAULT;
+    }
+
+    public long keyWindowMillis() {
+        return attributes.containsKey(KEY_WINDOW)
+                ? Long.parseLong(attribute(KEY_WINDOW)) * 1000
+                : KEY_WINDOW_MILLIS_DEFAULT;
     }
 
     public TopicSettings with(SortedMap<String, String> changed) {

@@ -4,6 +4,7 @@ import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.RedriveSource;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param origin present if the message was sent to another queue
  * @param source the message as it was before a redrive brought it here
- * @param movedAs of a FIFO message that a move has given a new id: the one before
+ * @param movedAs of a message that a move has given a new id: the one before
  */
 public record MessageRow(
         long sentMillis,
@@ -28,6 +29,11 @@ public record MessageRow(
     /** Message that did not come by a redrive. */
     public MessageRow(long sentMillis, Bytes payload, Optional<MessageOrigin> origin) {
         this(sentMillis, payload, origin, Optional.empty());
+    }
+
+    /** Its identity before its first move; empty if it was never moved. */
+    public Optional<MessageIdentity> first() {
+        return MessageOrigin.firstOf(origin, movedAs);
     }
 
     /** Approximate heap size of origin and source in bytes. */

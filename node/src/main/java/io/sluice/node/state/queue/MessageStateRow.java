@@ -82,6 +82,20 @@ public record MessageStateRow(
                 arrivalMillis);
     }
 
+    /** Copy that waits for its next delivery. */
+    public MessageStateRow delayedUntil(long newDueMillis, MessageHistory newHistory) {
+        return new MessageStateRow(
+                State.DELAYED,
+                leases,
+                firstReceivedMillis,
+                lastReceivedMillis,
+                newDueMillis,
+                0,
+                newHistory,
+                rank,
+                arrivalMillis);
+    }
+
     /** Copy that is visible again. */
     public MessageStateRow returned(long newReturnNumber, MessageHistory newHistory) {
         return new MessageStateRow(

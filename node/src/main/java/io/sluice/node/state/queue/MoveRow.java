@@ -28,13 +28,15 @@ public record MoveRow(
      * @param destination absent if each message returns to the queue that it is a dead letter of
      * @param perSecond requested maximum rate; 0 if not given
      * @param toMove number of visible messages at the start, which is the most it moves
+     * @param discards whether it deletes its messages instead of moving them
      */
     public record Terms(
             Optional<Destination> destination,
             int perSecond,
             long startedMillis,
             long toMove,
-            Optional<Creator> creator) {}
+            Optional<Creator> creator,
+            boolean discards) {}
 
     /**
      * Progress of the task.
@@ -88,8 +90,8 @@ public record MoveRow(
 
     /** Copy with another destination. */
     public MoveRow to(Destination other) {
-        Terms changed =
-                new Terms(Optional.of(other), terms.perSecond, terms.startedMillis, terms.toMove, terms.creator);
+        Terms changed = new Terms(
+                Optional.of(other), terms.perSecond, terms.startedMillis, terms.toMove, terms.creator, terms.discards);
         return new MoveRow(state, changed, progress, failure, selection);
     }
 
@@ -115,6 +117,10 @@ public record MoveRow(
                 .toList();
         Progress further = new Progress(progress.moved, progress.underWay, progress.paidMillis, sources);
         return new MoveRow(state, terms, further, failure, selection);
+    }
+
+    public boolean isByExpression() {
+        return selection.filter(SelectiveMove::isByExpression).isPresent();
     }
 
     /** Copy with this progress of the selection. */

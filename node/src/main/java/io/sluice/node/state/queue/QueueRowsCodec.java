@@ -11,8 +11,6 @@ import io.sluice.record.v1.FifoMemoryRecord;
 import io.sluice.record.v1.FifoNumberRecord;
 import io.sluice.record.v1.FifoStateRecord;
 import io.sluice.record.v1.HeldRecord;
-import io.sluice.record.v1.KeptKeyRecord;
-import io.sluice.record.v1.KeysDueRecord;
 import io.sluice.record.v1.MessageRecord;
 import io.sluice.record.v1.MoveRecord;
 import io.sluice.record.v1.QueueSettingsRecord;
@@ -41,10 +39,6 @@ interface QueueRowsCodec extends QueueValueCodec {
     MessageCodec<TraceLogRow, TraceLogRecord> traceLog();
 
     MessageCodec<TraceArrivalRow, TraceArrivalRecord> traceArrival();
-
-    MessageCodec<SendKeyRow, KeptKeyRecord> sendKey();
-
-    MessageCodec<SendKeysDueRow, KeysDueRecord> sendKeysDue();
 
     MessageCodec<QueueSettingsRow, QueueSettingsRecord> queueSettings();
 

@@ -2,6 +2,7 @@ package io.sluice.node.state.queue;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.queue.DeliverySettings;
+import io.sluice.node.state.sendkey.KeysCount;
 
 /**
  * Counters and cursors of a queue. Messages with sequences below {@code cursor} were received at least once or are

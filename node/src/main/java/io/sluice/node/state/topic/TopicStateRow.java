@@ -1,5 +1,8 @@
 package io.sluice.node.state.topic;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.state.sendkey.KeysCount;
+
 /**
  * The counters of a topic.
  *
@@ -20,9 +23,10 @@ public record TopicStateRow(
         long deduplicationFloor,
         long outbound,
         long archiveMillis,
-        boolean deleted) {
+        boolean deleted,
+        @Proto(absent = "NONE") KeysCount keys) {
 
-    public static final TopicStateRow NEW = new TopicStateRow(1, 0, 0, 0, 1, 0, 0, false);
+    public static final TopicStateRow NEW = new TopicStateRow(1, 0, 0, 0, 1, 0, 0, false, KeysCount.NONE);
 
     public TopicStateRow revised(int moreSubscriptions, int moreUnconfirmed, int moreFilters) {
         return new TopicStateRow(
@@ -33,31 +37,69 @@ public record TopicStateRow(
                 deduplicationFloor,
                 outbound,
                 archiveMillis,
-                deleted);
+                deleted,
+                keys);
     }
 
     public TopicStateRow withDeduplicationFloor(long changed) {
         return new TopicStateRow(
-                revision, subscriptions, unconfirmed, filters, changed, outbound, archiveMillis, deleted);
+                revision, subscriptions, unconfirmed, filters, changed, outbound, archiveMillis, deleted, keys);
     }
 
     public TopicStateRow withOutbound(long changed) {
         return new TopicStateRow(
-                revision, subscriptions, unconfirmed, filters, deduplicationFloor, changed, archiveMillis, deleted);
+                revision,
+                subscriptions,
+                unconfirmed,
+                filters,
+                deduplicationFloor,
+                changed,
+                archiveMillis,
+                deleted,
+                keys);
     }
 
     public TopicStateRow withArchiveMillis(long changed) {
         return new TopicStateRow(
-                revision, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, changed, deleted);
+                revision, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, changed, deleted, keys);
     }
 
     public TopicStateRow withDeleted(boolean changed) {
         return new TopicStateRow(
-                revision, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, archiveMillis, changed);
+                revision,
+                subscriptions,
+                unconfirmed,
+                filters,
+                deduplicationFloor,
+                outbound,
+                archiveMillis,
+                changed,
+                keys);
     }
 
     public TopicStateRow withRevision(long changed) {
         return new TopicStateRow(
-                changed, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, archiveMillis, deleted);
+                changed,
+                subscriptions,
+                unconfirmed,
+                filters,
+                deduplicationFloor,
+                outbound,
+                archiveMillis,
+                deleted,
+                keys);
+    }
+
+    public TopicStateRow withKeys(KeysCount changed) {
+        return new TopicStateRow(
+                revision,
+                subscriptions,
+                unconfirmed,
+                filters,
+                deduplicationFloor,
+                outbound,
+                archiveMillis,
+                deleted,
+                changed);
     }
 }

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

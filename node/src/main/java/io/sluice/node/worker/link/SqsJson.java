@@ -7,7 +7,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

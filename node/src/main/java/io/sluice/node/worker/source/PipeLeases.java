@@ -9,6 +9,7 @@ import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
 import java.util.List;
@@ -59,7 +60,8 @@ final class PipeLeases {
 
         List<Receipt> old = held.due(nowNanos - EXTEND_AFTER_NANOS, UnsettledMessages.HELD_MAX);
         add(old);
-        var unused = send(old, some -> hiding(some, TimeUnit.SECONDS.toMillis(LEASE_SECONDS), ""));
+        var unused =
+                send(old, some -> hiding(some, TimeUnit.SECONDS.toMillis(LEASE_SECONDS), "", VisibilityPurpose.EXTEND));
     }
 
     /** In a FIFO queue the order of these commands does not matter: a message group waits for its last lease. */
@@ -115,10 +117,12 @@ final class PipeLeases {
         return shared.visibilityMillis(queue)
                 .exceptionally(unknown -> TimeUnit.SECONDS.toMillis(LEASE_SECONDS))
                 .thenComposeAsync(
-                        millis -> send(receipts, some -> hiding(some, millis, outcome.reason())), context.serial());
+                        millis ->
+                                send(receipts, some -> hiding(some, millis, outcome.reason(), VisibilityPurpose.FAIL)),
+                        context.serial());
     }
 
-    private QueueCommand hiding(List<Receipt> receipts, long millis, String reason) {
+    private QueueCommand hiding(List<Receipt> receipts, long millis, String reason, VisibilityPurpose purpose) {
         // A lease ends 12 hours after its receive at the latest, and the window and the call have taken some of that.
         long allowed = Math.min(millis, Limits.VISIBILITY_MILLIS_MAX - TimeUnit.HOURS.toMillis(1));
         return new QueueCommand.ChangeVisibility(
@@ -127,7 +131,9 @@ final class PipeLeases {
                         .map(receipt -> new VisibilityChange(receipt, allowed))
                         .toList(),
                 true,
-                reason);
+                reason,
+                false,
+                purpose);
     }
 
     /** Never fails: a message whose command is lost comes back when its lease ends. */

@@ -299,7 +299,8 @@ public final class FakeQueue {
                                         List.of("orders"),
                                         SelectivePass.first(BrowseCursor.END, 0))),
                         Optional.empty(),
-                        List.of()));
+                        List.of(),
+                        false));
         return new QueueReply.MoveStarted(number);
     }
 
@@ -396,7 +397,8 @@ public final class FakeQueue {
                         failure,
                         selection,
                         Optional.empty(),
-                        List.of()));
+                        List.of(),
+                        false));
     }
 
     Reply moves() {

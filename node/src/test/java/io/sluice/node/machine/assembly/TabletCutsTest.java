@@ -406,7 +406,14 @@ final class TabletCutsTest {
                 1,
                 new MessageSnapshot(
                         new MessageOrigin(
-                                new ResourceId(9), 1, 0, MessageOrigin.NO_QUEUE, SENDER, "", Optional.empty()),
+                                new ResourceId(9),
+                                1,
+                                0,
+                                MessageOrigin.NO_QUEUE,
+                                SENDER,
+                                "",
+                                Optional.empty(),
+                                Optional.empty()),
                         1,
                         0,
                         0,

@@ -36,6 +36,13 @@ public final class BrowseCursors {
                         QueueErrors.value(text, "Cursor", "It must come from a former answer for the same queue.")));
     }
 
+    /** Decodes a cursor at which to stop; an empty text is none. */
+    public static Validated<Optional<BrowseCursor>> readEnd(String text, ResourceId queue) {
+        return text.isEmpty()
+                ? Validated.good(Optional.empty())
+                : read(text, queue).then(end -> Validated.good(Optional.of(end)));
+    }
+
     private static Optional<BrowseCursor> parsed(String text, ResourceId queue) {
         byte[] bytes;
         try {

@@ -16,11 +16,6 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.browse.BrowseCursor;
 import io.sluice.node.model.queue.browse.BrowseFilter;
-import io.sluice.node.model.queue.browse.BrowsedState;
-import io.sluice.node.model.queue.browse.Selection;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,7 +42,8 @@ public final class BrowseOperations {
             String cursor,
             OptionalLong newest,
             int bodyBytesMax,
-            int scannedMax) {}
+            int scannedMax,
+            String endCursor) {}
 
     public CompletableFuture<BrowseMessagesResponse> browse(ApiCall call, BrowseMessagesRequest request) {
         Asked asked = new Asked(
@@ -57,7 +53,8 @@ public final class BrowseOperations {
                 request.getCursor(),
                 request.hasNewest() ? OptionalLong.of(request.getNewest()) : OptionalLong.empty(),
                 request.hasBodyBytesMax() ? request.getBodyBytesMax() : BODY_BYTES_DEFAULT,
-                Limits.BROWSE_SCANNED_MAX);
+                Limits.BROWSE_SCANNED_MAX,
+                request.getEndCursor());
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> read(call, queue, asked).thenApply(seen -> {
                     BrowseMessagesResponse.Builder page = BrowseMessagesResponse.newBuilder()
@@ -78,7 +75,8 @@ public final class BrowseOperations {
                 request.getCursor(),
                 request.hasNewest() ? OptionalLong.of(request.getNewest()) : OptionalLong.empty(),
                 request.hasBodyBytesMax() ? request.getBodyBytesMax() : BODY_BYTES_DEFAULT,
-                request.hasMaxScanned() ? request.getMaxScanned() : Limits.BROWSE_SCANNED_MAX);
+                request.hasMaxScanned() ? request.getMaxScanned() : Limits.BROWSE_SCANNED_MAX,
+                request.getEndCursor());
         // Compiled only to report errors to the caller; the tablet's leader compiles its own copy.
         return MessageExpression.of(request.getExpression())
                 .compose(unused -> routing.locate(call, request.getQueueUrl()))
@@ -97,21 +95,24 @@ public final class BrowseOperations {
     private CompletableFuture<QueueReply.Browsed> read(ApiCall call, LocatedResource queue, Asked asked) {
         return bounds(asked)
                 .then(unused -> BrowseCursors.read(asked.cursor(), queue.id()))
-                .then(cursor -> filter(asked).then(filter -> Validated.good(query(queue, asked, cursor, filter))))
+                .then(cursor -> Selections.filter(routing.messageIds(), asked.filter(), asked.expression())
+                        .then(filter -> query(queue, asked, cursor, filter)))
                 .compose(query -> routing.query(call, queue.tablet(), query))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.Browsed.class, reply, queue.name()));
     }
 
-    private static QueueQuery.Browse query(
+    private static Validated<QueueQuery.Browse> query(
             LocatedResource queue, Asked asked, BrowseCursor cursor, BrowseFilter filter) {
-        return new QueueQuery.Browse(
-                queue.id(),
-                filter,
-                cursor,
-                asked.newest(),
-                asked.resultsMax(),
-                Limits.BROWSED_BYTES_MAX,
-                asked.scannedMax());
+        return BrowseCursors.readEnd(asked.endCursor(), queue.id())
+                .then(end -> Validated.good(new QueueQuery.Browse(
+                        queue.id(),
+                        filter,
+                        cursor,
+                        asked.newest(),
+                        asked.resultsMax(),
+                        Limits.BROWSED_BYTES_MAX,
+                        asked.scannedMax(),
+                        end)));
     }
 
     private static Validated<Asked> bounds(Asked asked) {
@@ -128,28 +129,5 @@ public final class BrowseOperations {
         return least <= value && value <= most
                 ? Validated.good(value)
                 : Validated.bad(QueueErrors.value(value, parameter, "Must be between " + least + " and " + most + "."));
-    }
-
-    private Validated<BrowseFilter> filter(Asked asked) {
-        io.sluice.api.v1.BrowseFilter given = asked.filter();
-        List<BrowsedState> states = new ArrayList<>();
-        for (int number : given.getStatesValueList()) {
-            if (number < 1 || number > BrowsedState.values().length) {
-                return Validated.bad(QueueErrors.value(number, "States", "Must be visible, in flight or delayed."));
-            }
-            states.add(BrowsedState.of(number));
-        }
-        long min = given.hasMinAgeMillis() ? given.getMinAgeMillis() : 0;
-        long max = given.hasMaxAgeMillis() ? given.getMaxAgeMillis() : Long.MAX_VALUE;
-        if (min < 0 || max < min) {
-            return Validated.bad(
-                    QueueErrors.value(min, "MinAgeMillis", "Must not be negative, nor greater than MaxAgeMillis."));
-        }
-        Validated<Optional<Selection>> selection = given.hasDeadLetters()
-                ? Selections.of(routing.messageIds(), given.getDeadLetters())
-                        .then(one -> Validated.good(Optional.of(one)))
-                : Validated.good(Optional.empty());
-        return selection.then(dead -> Validated.good(
-                new BrowseFilter(states, given.getMessageGroupId(), min, max, asked.expression(), dead)));
     }
 }

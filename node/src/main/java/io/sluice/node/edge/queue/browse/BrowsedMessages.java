@@ -9,7 +9,7 @@ import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.api.message.Digests;
 import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.api.message.Payloads;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.api.resource.Names;
 import io.sluice.node.edge.queue.message.DeadLetterDetails;
@@ -66,7 +66,8 @@ final class BrowsedMessages {
                 .setExpiresMillis(one.endMillis())
                 .addAllFailedReceives(DeadLetterDetails.of(one.failed()));
         DeadLetterDetails.of(one.origin()).ifPresent(message::setDeadLetter);
-        message.setPriority(one.priority());
+        message.setPriority(one.priority()).setTraceHeader(payload.getTraceHeader());
+        one.first().ifPresent(first -> message.setFirstMessageId(ids.of(first.queue(), first.sequence())));
         if (Names.isFifo(queue.name().name())) {
             message.setSequenceNumber(ids.sequenceNumber(queue.id(), one.sequence()));
         }

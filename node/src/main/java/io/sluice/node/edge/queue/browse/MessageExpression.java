@@ -64,6 +64,7 @@ final class MessageExpression {
             .addVar("age", SimpleType.INT)
             .addVar("receives", SimpleType.INT)
             .addVar("size", SimpleType.INT)
+            .addVar("reason", SimpleType.STRING)
             .setResultType(SimpleType.BOOL)
             .build();
 
@@ -120,6 +121,7 @@ final class MessageExpression {
             case "age" -> Math.max(0, nowMillis - message.sentMillis()) / 1000;
             case "receives" -> message.receives();
             case "size" -> (long) payload.getBody().size();
+            case "reason" -> message.reason();
             default -> null;
         };
     }

@@ -1,6 +1,7 @@
 package io.sluice.node.edge.queue.browse;
 
 import io.sluice.api.v1.DeadLetterSelection;
+import io.sluice.api.v1.MessageSelection;
 import io.sluice.node.api.call.Validated;
 import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.edge.queue.routing.QueueErrors;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Validates the selection of dead letters in a request. */
+/** Validates which messages a request selects. */
 public final class Selections {
     private Selections() {}
 
@@ -45,5 +46,35 @@ public final class Selections {
         return expression.then(text -> of(messageIds, given)
                 .then(selection ->
                         Validated.good(new BrowseFilter(states, "", 0, Long.MAX_VALUE, text, Optional.of(selection)))));
+    }
+
+    /** A filter for any messages. Its expression is required, so that nobody selects all by leaving it out. */
+    public static Validated<BrowseFilter> filter(MessageIds messageIds, MessageSelection given) {
+        return MessageExpression.of(given.getExpression())
+                .then(compiled -> filter(messageIds, given.getFilter(), given.getExpression()));
+    }
+
+    /** Does not check the expression. */
+    static Validated<BrowseFilter> filter(
+            MessageIds messageIds, io.sluice.api.v1.BrowseFilter given, String expression) {
+
+        List<BrowsedState> states = new ArrayList<>();
+        for (int number : given.getStatesValueList()) {
+            if (number < 1 || number > BrowsedState.values().length) {
+                return Validated.bad(QueueErrors.value(number, "States", "Must be visible, in flight or delayed."));
+            }
+            states.add(BrowsedState.of(number));
+        }
+        long min = given.hasMinAgeMillis() ? given.getMinAgeMillis() : 0;
+        long max = given.hasMaxAgeMillis() ? given.getMaxAgeMillis() : Long.MAX_VALUE;
+        if (min < 0 || max < min) {
+            return Validated.bad(
+                    QueueErrors.value(min, "MinAgeMillis", "Must not be negative, nor greater than MaxAgeMillis."));
+        }
+        Validated<Optional<Selection>> selection = given.hasDeadLetters()
+                ? of(messageIds, given.getDeadLetters()).then(one -> Validated.good(Optional.of(one)))
+                : Validated.good(Optional.empty());
+        return selection.then(dead ->
+                Validated.good(new BrowseFilter(states, given.getMessageGroupId(), min, max, expression, dead)));
     }
 }

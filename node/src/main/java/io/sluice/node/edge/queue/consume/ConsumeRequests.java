@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeAcknowledge;
 import io.sluice.api.v1.ConsumeCredit;
+import io.sluice.api.v1.ConsumeDeleteAndSend;
 import io.sluice.api.v1.ConsumeExtend;
 import io.sluice.api.v1.ConsumeRelease;
 import io.sluice.api.v1.ConsumeStart;
@@ -10,7 +11,6 @@ import io.sluice.node.api.queue.UnsettledMessages;
 import io.sluice.node.edge.queue.message.TraceOperations;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.Limits;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the requests of a consumer's stream. Each method returns the error, or null if the request is valid. */
@@ -60,16 +60,20 @@ public final class ConsumeRequests {
     }
 
     static @Nullable ApiError acknowledge(ConsumeAcknowledge step) {
-        return handles(step.getReceiptHandlesList());
+        return handles(step.getReceiptHandlesCount());
+    }
+
+    static @Nullable ApiError deleteAndSend(ConsumeDeleteAndSend step) {
+        return handles(step.getEntriesCount());
     }
 
     static @Nullable ApiError extend(ConsumeExtend step) {
-        ApiError error = handles(step.getReceiptHandlesList());
+        ApiError error = handles(step.getReceiptHandlesCount());
         return error == null ? visibility(step.getVisibilityTimeout(), 1) : error;
     }
 
     static @Nullable ApiError release(ConsumeRelease step) {
-        ApiError error = handles(step.getReceiptHandlesList());
+        ApiError error = handles(step.getReceiptHandlesCount());
         if (error == null) {
             error = TraceOperations.reason(step.getReason());
         }
@@ -82,10 +86,10 @@ public final class ConsumeRequests {
                 : QueueErrors.value(seconds, "VisibilityTimeout", "Must be between " + least + " and 43200.");
     }
 
-    private static @Nullable ApiError handles(List<String> handles) {
-        return handles.size() <= Limits.BATCH_ENTRIES_MAX
+    private static @Nullable ApiError handles(int count) {
+        return count <= Limits.BATCH_ENTRIES_MAX
                 ? null
                 : QueueErrors.invalid(
-                        "Maximum number of receipt handles per step are 100. You have sent " + handles.size() + ".");
+                        "Maximum number of receipt handles per step are 100. You have sent " + count + ".");
     }
 }

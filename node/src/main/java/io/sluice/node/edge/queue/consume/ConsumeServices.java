@@ -5,6 +5,7 @@ import io.sluice.node.api.access.Action;
 import io.sluice.node.api.access.Caller;
 import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.api.call.ApiOperation;
+import io.sluice.node.api.call.CallMemory;
 import io.sluice.node.api.queue.UnsettledMessages;
 import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -16,6 +17,8 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.output.OutputBatch;
+import io.sluice.node.edge.output.OutputChecks;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
@@ -42,6 +45,9 @@ public final class ConsumeServices {
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
     private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
     private static final Action HIDE = Action.of(ResourceKind.QUEUE, "ChangeMessageVisibility");
+    /** The request, its payloads, and its command. */
+    private static final int OUTPUT_COPIES = 3;
+
     private static final long QUERY_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final Router router;
@@ -53,6 +59,7 @@ public final class ConsumeServices {
     private final NodeId node;
     private final ScheduledExecutorService timer;
     private final MemoryBudget memory;
+    private final OutputChecks outputs;
 
     public ConsumeServices(
             Router router,
@@ -61,7 +68,9 @@ public final class ConsumeServices {
             MessageView.Maker views,
             NodeId node,
             ScheduledExecutorService timer,
-            MemoryBudget memory) {
+            MemoryBudget memory,
+            OutputChecks outputs) {
+        this.outputs = outputs;
         this.router = router;
         this.routing = routing;
         this.sender = new RetriedCommand.Sender(router, timer);
@@ -127,6 +136,17 @@ public final class ConsumeServices {
     /** Sends a command and retries it while the cluster cannot answer. */
     public RetriedCommand send(LocatedResource queue, QueueCommand command, OptionalLong waitMillis) {
         return sender.send(queue, ids.fresh(ApiOperation.CONSUME).only(), command, waitMillis);
+    }
+
+    /** Checks the outputs of a request of so many bytes, and sends its command. */
+    CompletableFuture<Reply> deleteAndSend(Caller caller, OutputBatch batch, int bytes, boolean strict) {
+        ApiCall call = callBy(caller);
+        return call.memory()
+                .growTo((long) OUTPUT_COPIES * bytes, CallMemory.WAIT_MAX)
+                .thenCompose(reserved -> outputs.command(call, batch, strict))
+                .thenCompose(command ->
+                        send(batch.queue(), command, OptionalLong.empty()).result())
+                .whenComplete((reply, thrown) -> call.end());
     }
 
     /** The command that returns messages which no handler saw. */

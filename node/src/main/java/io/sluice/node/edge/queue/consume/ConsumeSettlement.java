@@ -1,18 +1,24 @@
 package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.BatchResultErrorEntry;
+import io.sluice.api.v1.ConsumeDeleteAndSend;
 import io.sluice.api.v1.ConsumeOutcome;
+import io.sluice.api.v1.ConsumeRelease;
 import io.sluice.api.v1.ConsumeResponse;
+import io.sluice.node.api.access.Caller;
 import io.sluice.node.api.call.ApiError;
 import io.sluice.node.api.call.Failures;
 import io.sluice.node.api.queue.UnsettledMessages;
+import io.sluice.node.api.resource.BatchRules;
 import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.output.OutputBatch;
 import io.sluice.node.edge.queue.message.SettleBatch;
 import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -50,10 +56,49 @@ final class ConsumeSettlement {
         settle(batch, batch.deletion(held.isSession()), batch::deleted, tag);
     }
 
-    void release(List<String> handles, int seconds, long tag, String reason) {
-        SettleBatch batch = hiding(handles, seconds);
+    /** @param caller as last authenticated; the permission for each target is checked anew */
+    void deleteAndSend(ConsumeDeleteAndSend step, Caller caller) {
+        OutputBatch batch = new OutputBatch(queue, step.getEntriesList(), shared.receipts());
+        underWay++;
+        var unused = shared.deleteAndSend(caller, batch, step.getSerializedSize(), held.isSession())
+                .whenComplete((reply, thrown) -> stream.inOrder(() -> {
+                    underWay--;
+                    if (isQueueMissing(reply)) {
+                        stream.fail(QueueErrors.missingQueue());
+                    } else {
+                        tell(
+                                reply == null ? batch.failed(Failures.error(thrown)) : batch.outcomes(reply),
+                                step.getTag());
+                    }
+                    stream.proceed();
+                }));
+    }
+
+    /** The stream still holds a message whose entry has failed, so that the client can try again or release it. */
+    private void tell(List<OutputBatch.Outcome> outcomes, long tag) {
+        ConsumeOutcome.Builder told = ConsumeOutcome.newBuilder().setTag(tag);
+        for (OutputBatch.Outcome outcome : outcomes) {
+            outcome.error()
+                    .ifPresent(error ->
+                            told.addFailed(BatchRules.failed(outcome.entry().getReceiptHandle(), error)));
+            outcome.ended().ifPresent(held::remove);
+        }
+        if (tag != 0 || told.getFailedCount() > 0) {
+            stream.send(ConsumeResponse.newBuilder()
+                    .setOutcome(told.setSucceeded(outcomes.size() - told.getFailedCount()))
+                    .build());
+        }
+    }
+
+    private static boolean isQueueMissing(@Nullable Reply reply) {
+        return reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.RESOURCE_MISSING;
+    }
+
+    void release(ConsumeRelease step) {
+        SettleBatch batch = hiding(step.getReceiptHandlesList(), step.getVisibilityTimeout());
         held.settle(batch.receipts());
-        hide(batch, reason, tag);
+        VisibilityPurpose otherwise = step.getDefaultDelay() ? VisibilityPurpose.FAIL : VisibilityPurpose.SET;
+        hide(batch, step.getReason(), step.getReject() ? VisibilityPurpose.REJECT : otherwise, step.getTag());
     }
 
     void returnUnseen(List<String> handles, long tag) {
@@ -69,13 +114,13 @@ final class ConsumeSettlement {
             long nowNanos = System.nanoTime();
             batch.receipts().forEach(receipt -> held.add(receipt, nowNanos));
         }
-        hide(batch, "", tag);
+        hide(batch, "", VisibilityPurpose.EXTEND, tag);
     }
 
-    private void hide(SettleBatch batch, String reason, long tag) {
+    private void hide(SettleBatch batch, String reason, VisibilityPurpose purpose, long tag) {
         ApiError refusal = stream.visibilityDenial();
         if (refusal == null) {
-            settle(batch, batch.hiding(held.isSession(), reason), batch::hidden, tag);
+            settle(batch, batch.hiding(held.isSession(), reason, purpose), batch::hidden, tag);
         } else {
             tell(batch.failed(refusal), tag);
         }
@@ -110,7 +155,7 @@ final class ConsumeSettlement {
             long tag,
             @Nullable Reply reply,
             @Nullable Throwable thrown) {
-        if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.RESOURCE_MISSING) {
+        if (isQueueMissing(reply)) {
             stream.fail(QueueErrors.missingQueue());
         } else if (reply != null) {
             tell(settled.apply(reply), tag);

@@ -18,6 +18,7 @@ import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.edge.call.StatusMapping;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.routing.QueueErrors;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -57,6 +58,9 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     private volatile boolean keepsLeases;
 
     private volatile @Nullable ApiError visibilityDenial;
+
+    /** The caller as of the last review. */
+    private volatile @Nullable Caller authenticated;
 
     private State state = State.OPEN;
 
@@ -218,7 +222,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
         }
     }
 
-    private static @Nullable ApiError step(Session current, ConsumeRequest request) {
+    private @Nullable ApiError step(Session current, ConsumeRequest request) {
         return switch (request.getStepCase()) {
             case CREDIT -> {
                 int outstanding = current.polls().credit();
@@ -246,6 +250,14 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
                 }
                 yield error;
             }
+            case DELETE_AND_SEND -> {
+                var step = request.getDeleteAndSend();
+                ApiError error = ConsumeRequests.deleteAndSend(step);
+                if (error == null) {
+                    current.settling().deleteAndSend(step, Objects.requireNonNull(authenticated));
+                }
+                yield error;
+            }
             case RELEASE -> release(current, request.getRelease());
             case HEARTBEAT, FINISH -> null;
             case START, STEP_NOT_SET -> QueueErrors.invalid("A step of the stream has no content.");
@@ -261,9 +273,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
         if (step.getUnseen()) {
             current.settling().returnUnseen(step.getReceiptHandlesList(), step.getTag());
         } else {
-            current.settling()
-                    .release(
-                            step.getReceiptHandlesList(), step.getVisibilityTimeout(), step.getTag(), step.getReason());
+            current.settling().release(step);
         }
         return null;
     }
@@ -288,6 +298,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     private CompletableFuture<LocatedResource> locate(String queueUrl) {
         return caller.get().thenCompose(known -> {
             judged = !known.identity().trusted();
+            authenticated = known;
             return shared.locate(known, queueUrl).thenCompose(queue -> checkChangeVisibility(known, queue));
         });
     }

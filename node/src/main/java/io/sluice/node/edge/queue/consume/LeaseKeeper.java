@@ -12,6 +12,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +103,9 @@ final class LeaseKeeper {
                             .map(receipt -> new VisibilityChange(receipt, leaseMillis()))
                             .toList(),
                     true,
-                    "the session lives");
+                    "",
+                    false,
+                    VisibilityPurpose.EXTEND);
             var unused = shared.send(queue, command, OptionalLong.empty())
                     .result()
                     .whenComplete((reply, thrown) -> stream.inOrder(() -> extended(some, reply)));

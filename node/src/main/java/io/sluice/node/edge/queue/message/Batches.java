@@ -6,7 +6,7 @@ import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.api.call.ApiError;
 import io.sluice.node.api.call.ErrorShape;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.api.resource.BatchRules;
 import io.sluice.node.edge.call.EmptyTexts;
 import io.sluice.node.edge.queue.routing.QueueErrors;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a batch as a whole: the number of entries, their ids, and their total size. */
-final class Batches {
+public final class Batches {
     private static final int BATCH_BYTES_MAX = 1 << 20;
     /** Maximum number of UTF-8 bytes per Java char. */
     private static final int BYTES_PER_CHAR_MAX = 3;
@@ -30,7 +30,7 @@ final class Batches {
      *
      * @param type AWS's name of the entry type, for the error text
      */
-    static <E extends Message> @Nullable ApiError problem(
+    public static <E extends Message> @Nullable ApiError problem(
             ApiCall call, List<E> entries, Function<E, String> id, String type) {
         return BatchRules.problem(call, entries, id, (problem, i) -> switch (problem) {
             case EMPTY ->
@@ -64,24 +64,29 @@ final class Batches {
         }
         long bytes = 0;
         for (SendMessageBatchRequestEntry entry : entries) {
-            bytes += bytes(entry.getMessageBody());
-            for (Map.Entry<String, MessageAttributeValue> attribute :
-                    entry.getMessageAttributesMap().entrySet()) {
-                if (attribute.getKey().equals(ReservedAttributes.IDEMPOTENCY_KEY)) {
-                    continue;
-                }
-                MessageAttributeValue value = attribute.getValue();
-                bytes += bytes(attribute.getKey())
-                        + bytes(value.getDataType())
-                        + bytes(value.getStringValue())
-                        + value.getBinaryValue().size();
-            }
+            bytes += sizeBytes(entry.getMessageBody(), entry.getMessageAttributesMap());
         }
         return bytes <= BATCH_BYTES_MAX
                 ? null
                 : new ApiError(
                         ErrorShape.BATCH_REQUEST_TOO_LONG,
                         "Batch requests cannot be longer than 1048576 bytes. You have sent " + bytes + " bytes.");
+    }
+
+    /** The size of a message as AWS counts it. */
+    public static long sizeBytes(String body, Map<String, MessageAttributeValue> attributes) {
+        long bytes = bytes(body);
+        for (Map.Entry<String, MessageAttributeValue> attribute : attributes.entrySet()) {
+            if (attribute.getKey().equals(ReservedAttributes.IDEMPOTENCY_KEY)) {
+                continue;
+            }
+            MessageAttributeValue value = attribute.getValue();
+            bytes += bytes(attribute.getKey())
+                    + bytes(value.getDataType())
+                    + bytes(value.getStringValue())
+                    + value.getBinaryValue().size();
+        }
+        return bytes;
     }
 
     /** A cheap upper bound, so that most batches need no exact count. */

@@ -5,7 +5,7 @@ import com.google.common.hash.Hashing;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.node.api.call.Validated;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;

@@ -32,7 +32,15 @@ public final class ExtendedQueues {
             CacheBuilder.newBuilder().maximumSize(KEPT_MAX).build();
 
     /** What a send to a queue with extensions needs to know. */
-    record Extensions(long nowMillis, boolean contentBasedDeduplication) {}
+    record Extensions(long nowMillis, boolean contentBasedDeduplication) {
+        /** Empty if a queue with these attributes has none. */
+        static Optional<Extensions> of(Map<String, String> attributes, long nowMillis) {
+            return QueueAttribute.EXTENSIONS.isTrueIn(attributes)
+                    ? Optional.of(
+                            new Extensions(nowMillis, QueueAttribute.CONTENT_BASED_DEDUPLICATION.isTrueIn(attributes)))
+                    : Optional.empty();
+        }
+    }
 
     public ExtendedQueues(QueueRouting routing, LongSupplier clockMillis) {
         this.routing = routing;
@@ -68,13 +76,9 @@ public final class ExtendedQueues {
     }
 
     private Optional<Extensions> note(LocatedResource queue, Map<String, String> attributes) {
-        if (!QueueAttribute.EXTENSIONS.isTrueIn(attributes)) {
-            return Optional.empty();
-        }
-        boolean contentBased = QueueAttribute.CONTENT_BASED_DEDUPLICATION.isTrueIn(attributes);
-        Extensions found = extensions(contentBased);
-        extended.put(queue.id(), found);
-        return Optional.of(found);
+        Optional<Extensions> found = Extensions.of(attributes, clockMillis.getAsLong());
+        found.ifPresent(one -> extended.put(queue.id(), one));
+        return found;
     }
 
     private Extensions extensions(boolean contentBased) {

@@ -1,18 +1,18 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.MessageAttributeValue;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.api.call.ApiFailure;
 import io.sluice.node.api.call.Validated;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message attributes by which users of AWS's SDKs ask for Sluice's own features, on a queue with {@code
@@ -22,17 +22,7 @@ import java.util.Set;
  */
 public record ExtensionAttributes(
         OptionalInt priority, String idempotencyKey, OptionalInt ttlSeconds, OptionalLong deliverAtMillis) {
-    /**
-     * It belongs to one send, and no consumer gets it, also where it is stored. Otherwise a message that is sent again
-     * as it was received would count as a repeat.
-     */
     private static final String PREFIX = ReservedAttributes.PREFIX;
-
-    private static final String PRIORITY = PREFIX + "priority";
-    private static final String TIME_TO_LIVE = PREFIX + "timeToLive";
-    private static final List<String> NAMES =
-            List.of(ReservedAttributes.DELIVER_AT, ReservedAttributes.IDEMPOTENCY_KEY, PRIORITY, TIME_TO_LIVE);
-    private static final Set<String> TRACE_CONTEXT = Set.of("traceparent", "tracestate", "baggage");
 
     /** A time in 1973. A smaller number was meant as seconds, and would deliver the message at once. */
     private static final long EPOCH_MILLIS_MIN = 100_000_000_000L;
@@ -57,24 +47,39 @@ public record ExtensionAttributes(
     }
 
     static boolean isTraceContext(String name) {
-        return TRACE_CONTEXT.contains(name);
+        return ReservedAttributes.TRACE_CONTEXT.contains(name);
     }
 
     private static boolean isOurs(String name) {
         return name.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
     }
 
+    /** The error if a queue without extensions would ignore one of these attributes; null if it would not. */
+    static @Nullable ApiError withoutEffect(Map<String, MessageAttributeValue> attributes) {
+        return attributes.isEmpty()
+                ? null
+                : ReservedAttributes.EXTENSIONS.stream()
+                        .filter(attributes::containsKey)
+                        .findFirst()
+                        .map(
+                                name -> QueueErrors.invalid(
+                                        "The message attribute " + name
+                                                + " would have no effect. Give the queue the attribute Extensions=true, or leave it out."))
+                        .orElse(null);
+    }
+
     static Validated<ExtensionAttributes> read(Map<String, MessageAttributeValue> attributes) {
         try {
             for (String name : attributes.keySet()) {
-                if (isOurs(name) && !NAMES.contains(name)) {
-                    throw invalid("The message attribute " + name + " is unknown; there are " + NAMES + ".");
+                if (isOurs(name) && !ReservedAttributes.EXTENSIONS.contains(name)) {
+                    throw invalid("The message attribute " + name + " is unknown; there are "
+                            + ReservedAttributes.EXTENSIONS + ".");
                 }
             }
             return Validated.good(new ExtensionAttributes(
-                    number(attributes, PRIORITY),
+                    number(attributes, ReservedAttributes.PRIORITY),
                     text(attributes, ReservedAttributes.IDEMPOTENCY_KEY).orElse(""),
-                    number(attributes, TIME_TO_LIVE),
+                    number(attributes, ReservedAttributes.TIME_TO_LIVE),
                     text(attributes, ReservedAttributes.DELIVER_AT).stream()
                             .mapToLong(ExtensionAttributes::epochMillis)
                             .findFirst()));

@@ -11,13 +11,14 @@ import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.api.message.Digests;
 import io.sluice.node.api.message.MessageText;
 import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.api.message.UserAttribute;
-import io.sluice.node.api.queue.ReservedAttributes;
 import io.sluice.node.edge.call.EmptyTexts;
 import io.sluice.node.edge.queue.message.ExtendedQueues.Extensions;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
 import java.nio.charset.StandardCharsets;
@@ -106,6 +107,12 @@ public final class MessageValidator {
                         request.hasPriority() ? request.getPriority() : Limits.PRIORITY_DEFAULT));
     }
 
+    /** Validates a message for a queue whose attributes are known. */
+    public Validated<ValidatedMessage> of(
+            String senderId, SendMessageRequest request, Map<String, String> settings, long nowMillis) {
+        return of(senderId, request, QueueAttribute.FIFO_QUEUE.isTrueIn(settings), Extensions.of(settings, nowMillis));
+    }
+
     /**
      * Validates a scheduled message. On a FIFO queue, the schedule's id becomes the message's deduplication id unless
      * the request has one.
@@ -179,9 +186,12 @@ public final class MessageValidator {
     }
 
     private Validated<ValidatedMessage> draft(Optional<Extensions> extensions, Given given) {
-        return extensions.isEmpty()
-                ? draft(given)
-                : ExtensionAttributes.read(given.attributes()).then(asked -> extended(given, asked, extensions.get()));
+        if (extensions.isPresent()) {
+            return ExtensionAttributes.read(given.attributes()).then(asked -> extended(given, asked, extensions.get()));
+        }
+        // A copy keeps all attributes of its original.
+        ApiError error = given.terms().linkCopy() ? null : ExtensionAttributes.withoutEffect(given.attributes());
+        return error == null ? draft(given) : Validated.bad(error);
     }
 
     private Validated<ValidatedMessage> extended(Given given, ExtensionAttributes asked, Extensions queue) {

@@ -9,13 +9,14 @@ import io.sluice.node.api.encryption.PayloadCipher;
 import io.sluice.node.api.message.Digests;
 import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.api.message.Payloads;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.api.message.UserAttribute;
 import io.sluice.node.api.queue.ReadableMessages;
-import io.sluice.node.api.queue.ReservedAttributes;
 import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.record.v1.AttributeRecord;
 import io.sluice.record.v1.PayloadRecord;
 import java.util.ArrayList;
@@ -97,6 +98,8 @@ public final class MessageView {
                 .setReceiptHandle(receipts.seal(queue, received.sequence(), received.lease()))
                 .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
                 .setBodyBytes(payload.getBody());
+        MessageOrigin.firstOf(received.origin(), received.movedAs())
+                .ifPresent(first -> message.setFirstMessageId(ids.of(first.queue(), first.sequence())));
         system.write(received, payload, locatedQueue, addresses, ids, message);
         system.writeCopyTerms(received, clockMillis, message);
         if (!filter.isNone() && payload.getAttributesCount() > 0) {

@@ -5,7 +5,7 @@ import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.node.api.call.ApiError;
 import io.sluice.node.api.message.Digests;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.IdempotencyKey;

@@ -15,6 +15,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -88,12 +89,12 @@ public final class SettleBatch {
      * The command that changes their visibility; if {@code strict}, only for those that are still leased by these
      * receipts.
      */
-    public QueueCommand hiding(boolean strict, String reason) {
+    public QueueCommand hiding(boolean strict, String reason, VisibilityPurpose purpose) {
         List<VisibilityChange> changes = new ArrayList<>(sent.size());
         for (Entry entry : sent) {
             changes.add(new VisibilityChange(entry.receipt(), entry.seconds() * MILLIS_PER_SECOND));
         }
-        return new QueueCommand.ChangeVisibility(queue.id(), changes, strict, reason);
+        return new QueueCommand.ChangeVisibility(queue.id(), changes, strict, reason, false, purpose);
     }
 
     /** Records the outcome of a deletion. Deleting a message that no longer exists is a success. */

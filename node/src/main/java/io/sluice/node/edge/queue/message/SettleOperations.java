@@ -22,6 +22,7 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,12 @@ public final class SettleOperations {
                     }
                     SettleBatch batch = new SettleBatch(begun.queue(), receipts);
                     batch.add("", request.getReceiptHandle(), request.getVisibilityTimeout());
-                    return hide(call, begun, batch, request.getReason());
+                    return hide(
+                            call,
+                            begun,
+                            batch,
+                            request.getReason(),
+                            request.getReject() ? VisibilityPurpose.REJECT : VisibilityPurpose.SET);
                 })
                 .thenApply(batch -> {
                     batch.check();
@@ -147,7 +153,7 @@ public final class SettleOperations {
                     for (int i = 0; i < request.getEntriesCount(); i++) {
                         add(batch, request.getEntries(i), i + 1);
                     }
-                    return hide(call, begun, batch, request.getReason());
+                    return hide(call, begun, batch, request.getReason(), VisibilityPurpose.SET);
                 })
                 .thenApply(batch -> hidden(batch.withCodesOfBatches()));
     }
@@ -164,11 +170,12 @@ public final class SettleOperations {
         }
     }
 
-    private CompletableFuture<SettleBatch> hide(ApiCall call, Begun begun, SettleBatch batch, String reason) {
+    private CompletableFuture<SettleBatch> hide(
+            ApiCall call, Begun begun, SettleBatch batch, String reason, VisibilityPurpose purpose) {
         if (batch.isEmpty()) {
             return CompletableFuture.completedFuture(batch);
         }
-        return routing.execute(call, begun.queue(), begun.id().only(), batch.hiding(false, reason))
+        return routing.execute(call, begun.queue(), begun.id().only(), batch.hiding(false, reason, purpose))
                 .thenApply(batch::hidden);
     }
 

@@ -3,7 +3,7 @@ package io.sluice.node.edge.queue.message;
 import io.sluice.api.v1.Message;
 import io.sluice.node.api.call.Validated;
 import io.sluice.node.api.message.MessageIds;
-import io.sluice.node.api.queue.ReservedAttributes;
+import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -42,7 +42,8 @@ final class SystemAttributes {
             TraceHeader.NAME,
             SEQUENCE_NUMBER,
             DEDUPLICATION_ID,
-            DEAD_LETTER_SOURCE);
+            DEAD_LETTER_SOURCE,
+            ReservedAttributes.FIRST_MESSAGE_ID);
 
     private final boolean sender;
     private final boolean sent;
@@ -54,6 +55,7 @@ final class SystemAttributes {
     private final boolean deduplication;
     private final boolean sequence;
     private final boolean copyTerms;
+    private final boolean firstId;
 
     private SystemAttributes(Set<String> asked) {
         boolean every = asked.contains(ALL);
@@ -67,6 +69,7 @@ final class SystemAttributes {
         this.deduplication = every || asked.contains(DEDUPLICATION_ID);
         this.sequence = every || asked.contains(SEQUENCE_NUMBER);
         this.copyTerms = every;
+        this.firstId = asked.contains(ReservedAttributes.FIRST_MESSAGE_ID);
     }
 
     /**
@@ -126,11 +129,17 @@ final class SystemAttributes {
                             new ResourceName(queue.name().kind(), queue.name().account(), origin.sourceName()))
                     .ifPresent(source -> message.putAttributes(DEAD_LETTER_SOURCE, addresses.arn(source)));
         }
+        if (firstId) {
+            message.putAttributes(
+                    ReservedAttributes.FIRST_MESSAGE_ID,
+                    message.getFirstMessageId().isEmpty() ? message.getMessageId() : message.getFirstMessageId());
+        }
         boolean fifo = !payload.getDeduplicationId().isEmpty();
         if (deduplication && fifo) {
             message.putAttributes(
                     DEDUPLICATION_ID,
                     received.movedAs()
+                            .filter(any -> queue.isFifo())
                             .map(former -> ids.of(former.queue(), former.sequence()))
                             .orElseGet(() -> deduplicationId(received, payload, message.getMessageId())));
         }

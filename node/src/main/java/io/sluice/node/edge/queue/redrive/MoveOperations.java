@@ -185,10 +185,12 @@ public final class MoveOperations {
                 .setApproximateNumberOfMessagesToMove(move.toMove())
                 .setFailureReason(failure)
                 .setCreator(Creators.arn(move.creator()))
-                .setStartedTimestamp(move.startedMillis());
+                .setStartedTimestamp(move.startedMillis())
+                .setDiscards(move.discards());
         move.selection()
                 .ifPresent(selection -> entry.setRedriveHandle(TaskHandles.of(source.id(), move.number(), sourceArn))
                         .setScanned(selection.scanned())
+                        .setExpression(selection.filter().expression())
                         .setLeftBehind(selection.pass().passedOver())
                         .addAllTargetQueues(selection.targets()));
         if (move.state() == MoveState.COMPLETED && entry.getLeftBehind() > 0) {

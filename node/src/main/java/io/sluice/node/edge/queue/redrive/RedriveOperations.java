@@ -2,8 +2,13 @@ package io.sluice.node.edge.queue.redrive;
 
 import com.google.common.hash.Hashing;
 import io.sluice.api.v1.DeadLetterGroup;
+import io.sluice.api.v1.DiscardMessagesRequest;
+import io.sluice.api.v1.DiscardMessagesResponse;
 import io.sluice.api.v1.ListDeadLetterGroupsRequest;
 import io.sluice.api.v1.ListDeadLetterGroupsResponse;
+import io.sluice.api.v1.MessageSelection;
+import io.sluice.api.v1.MoveMessagesRequest;
+import io.sluice.api.v1.MoveMessagesResponse;
 import io.sluice.api.v1.RedriveDeadLettersRequest;
 import io.sluice.api.v1.RedriveDeadLettersResponse;
 import io.sluice.api.v1.UndoRedriveRequest;
@@ -42,7 +47,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Groups and counts dead letters, redrives selected ones, and undoes redrives. */
+/** Groups and counts dead letters. Redrives, moves and deletes selected messages, and undoes redrives and moves. */
 public final class RedriveOperations {
     private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
@@ -109,16 +114,73 @@ public final class RedriveOperations {
     }
 
     public CompletableFuture<RedriveDeadLettersResponse> redrive(ApiCall call, RedriveDeadLettersRequest request) {
-        int perSecond = request.hasMaxNumberOfMessagesPerSecond() ? request.getMaxNumberOfMessagesPerSecond() : 1;
-        if (perSecond < 1 || perSecond > Limits.MOVES_PER_SECOND_MAX) {
-            return ApiFailure.future(QueueErrors.value(
-                    perSecond, "MaxNumberOfMessagesPerSecond", "Must be between 1 and 500, if provided."));
-        }
+        requireRate(request.hasMaxNumberOfMessagesPerSecond(), request.getMaxNumberOfMessagesPerSecond());
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(source -> takes(call, source))
                 .thenCompose(source -> Selections.filter(routing.messageIds(), request.getSelection(), List.of())
                         .compose(filter -> destination(call, request.getDestinationQueueUrl(), source)
                                 .thenCompose(destination -> start(call, request, source, filter, destination))));
+    }
+
+    public CompletableFuture<MoveMessagesResponse> move(ApiCall call, MoveMessagesRequest request) {
+        requireRate(request.hasMaxNumberOfMessagesPerSecond(), request.getMaxNumberOfMessagesPerSecond());
+        if (request.getDestinationQueueUrl().isEmpty()) {
+            return ApiFailure.future(QueueErrors.missing("DestinationQueueUrl"));
+        }
+        return routing.locate(call, request.getQueueUrl())
+                .thenCompose(source -> takes(call, source))
+                .thenCompose(source -> destination(call, request.getDestinationQueueUrl(), source)
+                        .thenCompose(destination -> start(
+                                call,
+                                request.getRequestId(),
+                                ApiOperation.OTHER,
+                                source,
+                                byExpression(
+                                        call,
+                                        source,
+                                        request.getSelection(),
+                                        destination,
+                                        request.getMaxNumberOfMessagesPerSecond()))))
+                .thenApply(handle ->
+                        MoveMessagesResponse.newBuilder().setTaskHandle(handle).build());
+    }
+
+    public CompletableFuture<DiscardMessagesResponse> discard(ApiCall call, DiscardMessagesRequest request) {
+        return routing.locate(call, request.getQueueUrl())
+                .thenCompose(source -> takes(call, source))
+                .thenCompose(source -> start(
+                        call,
+                        request.getRequestId(),
+                        ApiOperation.OTHER,
+                        source,
+                        byExpression(call, source, request.getSelection(), Optional.empty(), 0)))
+                .thenApply(handle -> DiscardMessagesResponse.newBuilder()
+                        .setTaskHandle(handle)
+                        .build());
+    }
+
+    /** @param destination empty to delete the messages */
+    private QueueCommand.StartMove byExpression(
+            ApiCall call,
+            LocatedResource source,
+            MessageSelection selection,
+            Optional<Destination> destination,
+            int perSecond) {
+        return new QueueCommand.StartMove(
+                source.id(),
+                destination,
+                perSecond,
+                Optional.of(Selections.filter(routing.messageIds(), selection).orThrow()),
+                routing.creator(call, source),
+                destination.isEmpty(),
+                BrowseCursors.readEnd(selection.getEndCursor(), source.id()).orThrow());
+    }
+
+    private static void requireRate(boolean given, int perSecond) {
+        if (given && (perSecond < 1 || perSecond > Limits.MOVES_PER_SECOND_MAX)) {
+            throw new ApiFailure(QueueErrors.value(
+                    perSecond, "MaxNumberOfMessagesPerSecond", "Must be between 1 and 500, if provided."));
+        }
     }
 
     /** A redrive receives and deletes messages, so the caller needs both permissions. */
@@ -139,7 +201,10 @@ public final class RedriveOperations {
                     LocatedResource queue = found.orElseThrow(() -> new ApiFailure(QueueErrors.missingQueue()));
                     if (queue.id().equals(source.id())) {
                         throw new ApiFailure(
-                                QueueErrors.invalid("Dead letters cannot be moved to the queue that they are in."));
+                                QueueErrors.invalid("Messages cannot be moved to the queue that they are in."));
+                    }
+                    if (!queue.name().account().equals(source.name().account())) {
+                        throw new ApiFailure(QueueErrors.invalid("Messages can be moved only within their account."));
                     }
                     if (queue.isFifo() != source.isFifo()) {
                         throw new ApiFailure(QueueErrors.invalid(
@@ -156,19 +221,29 @@ public final class RedriveOperations {
             LocatedResource source,
             BrowseFilter filter,
             Optional<Destination> destination) {
-        call.concerns(source.tablet());
         var command = new QueueCommand.StartMove(
                 source.id(),
                 destination,
                 request.getMaxNumberOfMessagesPerSecond(),
                 Optional.of(filter),
                 routing.creator(call, source));
-        return ids.of(call, request.getRequestId(), ApiOperation.REDRIVE_DEAD_LETTERS, source.name())
+        return start(call, request.getRequestId(), ApiOperation.REDRIVE_DEAD_LETTERS, source, command)
+                .thenApply(handle -> RedriveDeadLettersResponse.newBuilder()
+                        .setRedriveHandle(handle)
+                        .build());
+    }
+
+    /** Returns the handle of the task. */
+    private CompletableFuture<String> start(
+            ApiCall call,
+            String requestId,
+            ApiOperation operation,
+            LocatedResource source,
+            QueueCommand.StartMove command) {
+        return ids.of(call, requestId, operation, source.name())
                 .compose(id -> routing.startMove(call, source, id, command))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, source.name()))
-                .thenApply(started -> RedriveDeadLettersResponse.newBuilder()
-                        .setRedriveHandle(handle(source, started.number()))
-                        .build());
+                .thenApply(started -> handle(source, started.number()));
     }
 
     private String handle(LocatedResource source, long number) {
@@ -210,6 +285,9 @@ public final class RedriveOperations {
     private static @Nullable ApiError problem(Optional<MoveEntry> move) {
         if (move.isEmpty()) {
             return QueueErrors.missingTask();
+        }
+        if (move.get().discards()) {
+            return QueueErrors.invalid("Deleted messages cannot be brought back.");
         }
         if (move.get().selection().isEmpty()) {
             return QueueErrors.invalid("Only a redrive that picks its messages can be undone.");
@@ -258,9 +336,6 @@ public final class RedriveOperations {
         String text = requestId.isEmpty()
                 ? ""
                 : Hashing.sha256().hashUnencodedChars(requestId).toString();
-        return ids.of(call, text, ApiOperation.UNDO_REDRIVE, from.name())
-                .compose(id -> routing.startMove(call, from, id, command))
-                .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, from.name()))
-                .thenApply(begun -> handle(from, begun.number()));
+        return start(call, text, ApiOperation.UNDO_REDRIVE, from, command);
     }
 }

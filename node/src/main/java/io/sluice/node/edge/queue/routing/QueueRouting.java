@@ -68,10 +68,11 @@ public final class QueueRouting extends ResourceRouting {
     /** Starts a move task if the account may have another active one. The reply is a {@link QueueReply.MoveStarted}. */
     public CompletableFuture<Reply> startMove(
             ApiCall call, LocatedResource source, CallId id, QueueCommand.StartMove command) {
-        CompletableFuture<Void> allowed =
-                command.destination().isEmpty() && !call.caller().identity().trusted()
-                        ? refuseIfASourceDenies(call, source, "")
-                        : CompletableFuture.allOf();
+        CompletableFuture<Void> allowed = command.destination().isEmpty()
+                        && !command.discards()
+                        && !call.caller().identity().trusted()
+                ? refuseIfASourceDenies(call, source, "")
+                : CompletableFuture.allOf();
         return allowed.thenCompose(done ->
                         execute(call, TabletId.CATALOG, id.step(1), new CatalogCommand.ReserveMove(source.id())))
                 .thenCompose(reply -> {

@@ -73,7 +73,8 @@ final class BrowseResult {
                 row.origin(),
                 downtimes.logMillis(status.history().endMillis()),
                 status.history().failed(),
-                status.priority());
+                status.priority(),
+                row.first());
         switch (filter.evaluate(one, context.nowMillis())) {
             case NOT_MATCHED -> {}
             case FAILED -> failed++;

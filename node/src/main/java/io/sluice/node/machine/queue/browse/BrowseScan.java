@@ -69,40 +69,41 @@ public final class BrowseScan {
         BrowseCursor from = query.newest().isPresent()
                 ? NewestMessages.begin(ledger, context.view(), query.newest().getAsLong())
                 : query.from();
-        long arrivedEnd = ledger.arrivalsNext();
-        long lateEnd = ledger.nextDelayed();
+        BrowseCursor end = new BrowseCursor(ledger.nextSequence(), ledger.arrivalsNext(), ledger.nextDelayed())
+                .atMost(query.until().orElse(BrowseCursor.END));
         long prompt = ledger.settings().isFifo()
-                ? entries(from.immediate(), ledger.nextSequence())
-                : prompt(from.immediate());
-        long arrived = held(QueueTables.ARRIVED_SPACE, from.transferred(), arrivedEnd);
-        long late = held(QueueTables.DELAYED_SPACE, from.individual(), lateEnd);
-        boolean more = prompt < ledger.nextSequence() || arrived < arrivedEnd || late < lateEnd;
-        return result.reply(new BrowseCursor(prompt, arrived, late), more);
+                ? entries(from.immediate(), end.immediate())
+                : prompt(from.immediate(), end.immediate());
+        long arrived = held(QueueTables.ARRIVED_SPACE, from.transferred(), end.transferred());
+        long late = held(QueueTables.DELAYED_SPACE, from.individual(), end.individual());
+        BrowseCursor next = new BrowseCursor(prompt, arrived, late);
+        return result.reply(next, !next.reaches(end));
     }
 
     /**
      * Scans the messages of a standard queue that were visible when sent: before the queue's cursor all have been held,
      * from it on none has.
      */
-    private long prompt(long from) {
+    private long prompt(long from, long end) {
         // Everything before the first retention span has expired; starting there avoids its tombstones.
         long begin = Math.max(from, ledger.prompt().first());
-        long at = begin < ledger.cursor() ? held(0, begin, ledger.cursor()) : begin;
-        return at < ledger.cursor() || result.enough() ? at : fresh(at);
+        long heldEnd = Math.min(ledger.cursor(), end);
+        long at = begin < heldEnd ? held(0, begin, heldEnd) : begin;
+        return at < ledger.cursor() || at >= end || result.enough() ? at : fresh(at, end);
     }
 
-    private long fresh(long from) {
+    private long fresh(long from, long end) {
         if (!query.filter().wants(BrowsedState.VISIBLE)) {
-            return ledger.nextSequence();
+            return end;
         }
         long[] at = {from};
-        context.view().scan(QueueTables.MESSAGES, key(from), key(ledger.nextSequence()), (key, row) -> {
+        context.view().scan(QueueTables.MESSAGES, key(from), key(end), (key, row) -> {
             if (result.see(key.number(), MessageStatus.FRESH, row)) {
                 at[0] = key.number() + 1;
             }
             return !result.enough();
         });
-        return result.enough() ? at[0] : Math.max(from, ledger.nextSequence());
+        return result.enough() ? at[0] : end;
     }
 
     /** Scans held messages of a standard queue, in a part of one sequence space. */

@@ -5,6 +5,7 @@ import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.browse.DeadLetterCount;
+import io.sluice.node.model.queue.browse.ReasonMask;
 import io.sluice.node.model.queue.browse.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts dead letters by reason and source queue, up to a limited number of such pairs. */
+/** Counts dead letters by masked reason and source queue, up to a limited number of such pairs. */
 final class DeadLetterTally {
     private static final int IDS_MAX = 3;
 
@@ -48,7 +49,7 @@ final class DeadLetterTally {
 
     /** Counts a dead letter; false when it needs another pair and there is no room for one. */
     boolean add(MessageOrigin identity) {
-        String reason = Selection.reason(identity);
+        String reason = ReasonMask.of(Selection.reason(identity));
         // Queue names contain no spaces.
         String key = identity.sourceName() + " " + reason;
         if (!tallies.containsKey(key) && tallies.size() == Limits.DEAD_LETTER_COUNTS_MAX) {

@@ -4,6 +4,7 @@ import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand.Redrive;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Retries;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -39,13 +40,7 @@ public final class DeadLetters {
         this.ledger = ledger;
         this.context = context;
         this.messagesLeft = context.cleanup().limit(Limits.MOVED_PER_ENTRY_MAX);
-        // Most queues have no policy; this saves them reading the row.
-        this.redrive = ledger.settings().row().attributes().containsKey(POLICY)
-                ? context.tx()
-                        .get(QueueTables.REDRIVES, new Keys.OfResource(ledger.queue()))
-                        .filter(row ->
-                                !row.rests(context.nowMillis()) && !row.target().equals(ledger.queue()))
-                : Optional.empty();
+        this.redrive = Retries.redrive(ledger, context.tx());
     }
 
     /**

@@ -1,10 +1,7 @@
 package io.sluice.node.machine.queue.departure;
 
-import io.sluice.node.command.RejectionCode;
-import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
-import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.DeadLetterInfo;
@@ -17,7 +14,6 @@ import io.sluice.node.state.queue.LifetimesCount;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -115,13 +111,5 @@ public final class MessageLifetimes {
         long beginMillis =
                 context.runningMillis() + (context.moment().format() >= Format.LIFETIME_AFTER_DELAY ? delayMillis : 0);
         return MessageHistory.until(beginMillis + ttlMillis.getAsLong());
-    }
-
-    /** Rejects a time to live that is longer than the queue's retention. */
-    public static Optional<Reply> lifetimeProblem(OptionalLong ttlMillis, QueueSettings settings) {
-        return ttlMillis.isPresent() && ttlMillis.getAsLong() > settings.retentionMillis()
-                ? Optional.of(new Reply.Rejected(
-                        RejectionCode.LIFETIME_TOO_LONG, Long.toString(settings.retentionMillis() / 1000)))
-                : Optional.empty();
     }
 }

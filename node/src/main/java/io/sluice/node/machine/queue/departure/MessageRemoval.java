@@ -3,6 +3,7 @@ package io.sluice.node.machine.queue.departure;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.RedriveSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Removes visible messages from one queue for a move, and returns them with their full history. */
@@ -42,4 +43,12 @@ public interface MessageRemoval {
 
     /** Number of messages that can be removed now, possibly too low; 0 only when there is none. */
     long available();
+
+    /** Deletes a message that {@link #take} could remove, without reading it. */
+    void remove(long sequence);
+
+    /** Makes it possible to remove these messages from among others; false if that takes further entries. */
+    default boolean reach(List<Long> sequences) {
+        return true;
+    }
 }

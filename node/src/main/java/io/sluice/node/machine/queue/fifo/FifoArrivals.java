@@ -3,10 +3,7 @@ package io.sluice.node.machine.queue.fifo;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
-import io.sluice.node.model.Format;
-import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
-import io.sluice.node.model.queue.RedriveSource;
 import io.sluice.node.state.queue.FifoEntryRow;
 import io.sluice.node.state.queue.FifoEntryRow.State;
 import io.sluice.node.state.queue.MessageRow;
@@ -29,18 +26,10 @@ public final class FifoArrivals {
     }
 
     /** Adds a message of a move as a new one, with the current time (AWS). */
-    public static void moved(
-            MessageSnapshot snapshot, Optional<RedriveSource> source, QueueLedger to, ApplyContext context) {
+    public static void moved(MessageSnapshot snapshot, MessageRow message, QueueLedger to, ApplyContext context) {
         MessageSnapshot begun = new MessageSnapshot(
                 snapshot.origin(), context.nowMillis(), 0, 0, 0, snapshot.payload(), snapshot.place());
-        Optional<MessageOrigin> movedAs = Optional.of(MessageOrigin.at(
-                        snapshot.origin().queue(), snapshot.origin().sequence()))
-                .filter(any -> context.moment().format() >= Format.KEPT_FIFO_IDS);
-        append(
-                begun,
-                new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source, movedAs),
-                to,
-                context);
+        append(begun, message, to, context);
     }
 
     private static void append(MessageSnapshot snapshot, MessageRow message, QueueLedger to, ApplyContext context) {

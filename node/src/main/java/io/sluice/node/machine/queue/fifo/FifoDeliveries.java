@@ -225,6 +225,9 @@ final class FifoDeliveries {
 
     private Fate fate(FifoGroup group, long sequence, FifoEntryRow row) {
         GroupPolicy policy = ledger.policy;
+        if (row.history().rejected() && deadLetters.isPossible()) {
+            return Fate.MOVE;
+        }
         if (!mayBeAtLimit(row)) {
             return Fate.LEASE;
         }

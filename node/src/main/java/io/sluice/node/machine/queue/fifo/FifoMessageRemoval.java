@@ -2,6 +2,7 @@ package io.sluice.node.machine.queue.fifo;
 
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.departure.MessageRemoval;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
@@ -44,7 +45,7 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
     public MessageOrigin origin(long sequence) {
         MessageRow message = message(sequence);
         queue.ledger().base().cleanup().spendPayload(message.payload().size());
-        return message.origin().orElseGet(() -> MessageOrigin.at(id(), sequence));
+        return origin(sequence, message);
     }
 
     @Override
@@ -128,7 +129,7 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
     MessageSnapshot take(long sequence, FifoEntryRow row) {
         MessageRow message = message(sequence);
         MessageSnapshot snapshot = new MessageSnapshot(
-                message.origin().orElseGet(() -> MessageOrigin.at(id(), sequence)),
+                origin(sequence, message),
                 message.sentMillis(),
                 row.leases(),
                 row.firstReceivedMillis(),
@@ -138,6 +139,13 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
                 row.history());
         queue.messages().remove(sequence, row);
         return snapshot;
+    }
+
+    private MessageOrigin origin(long sequence, MessageRow message) {
+        boolean keepsFirst = queue.context().moment().format() >= Format.FIRST_IDS;
+        return message.origin()
+                .orElseGet(
+                        () -> MessageOrigin.at(id(), sequence, message.first().filter(any -> keepsFirst)));
     }
 
     private ResourceId id() {

@@ -4,6 +4,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Retries;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.Outgoing;
@@ -207,12 +208,21 @@ public final class FifoMessages {
         MessageHistory history = returns || !reason.isEmpty()
                 ? lease.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
                 : lease.history();
-        if (returns) {
+        long untilMillis = returns
+                ? nowMillis + Retries.waitMillis(sequence, row.receives(), history, ledger.base(), tx)
+                : dueMillis;
+        hideOrGiveBack(sequence, row, history, untilMillis);
+    }
+
+    /** A message that waits for its retry stays in flight, because that keeps its message group waiting too. */
+    private void hideOrGiveBack(long sequence, FifoEntryRow row, MessageHistory history, long untilMillis) {
+        FifoGroup group = groups.of(row.group());
+        if (untilMillis <= nowMillis) {
             giveBack(sequence, row, group, history);
         } else {
             tx.put(FifoTables.LINES, line(group, State.LEASED, sequence), EmptyRow.MARK);
-            tx.put(QueueTables.DUE, due(dueMillis, sequence), EmptyRow.MARK);
-            hide(sequence, row.in(State.LEASED, dueMillis, history), group);
+            tx.put(QueueTables.DUE, due(untilMillis, sequence), EmptyRow.MARK);
+            hide(sequence, row.in(State.LEASED, untilMillis, history), group);
         }
     }
 
@@ -241,14 +251,19 @@ public final class FifoMessages {
             due.add(key);
             return true;
         });
+        // Before the loop, because a retry may be due earlier.
+        base.setDueFloorMillis(floor[0]);
         for (Keys.Due key : due) {
             FifoEntryRow row =
                     get(key.number()).orElseThrow(() -> new IllegalStateException("a due message is gone: " + key));
             FifoGroup group = groups.of(row.group());
             unlease(key.number(), row, group);
-            giveBack(key.number(), row, group, row.history().failed(row.failedAt(nowMillis, ReceiveFailure.TIMED_OUT)));
+            MessageHistory history = row.history().failed(row.failedAt(nowMillis, ReceiveFailure.TIMED_OUT));
+            long waitMillis = Retries.followsTimeout(row.history(), row.receives())
+                    ? Retries.waitMillis(key.number(), row.receives(), history, base, tx)
+                    : 0;
+            hideOrGiveBack(key.number(), row, history, row.dueMillis() + waitMillis);
         }
-        base.setDueFloorMillis(floor[0]);
         base.cleanup().spend(due.size());
     }
 

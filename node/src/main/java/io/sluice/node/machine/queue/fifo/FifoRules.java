@@ -5,6 +5,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.DeadLetters;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
@@ -14,6 +15,7 @@ import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.ThrottleReason;
@@ -43,7 +45,7 @@ public final class FifoRules {
             if (!settings.knows(message.priority())) {
                 return new Reply.Rejected(RejectionCode.NO_PRIORITIES, "");
             }
-            if (message.deduplicationId().isEmpty() || (message.byContent() && !settings.deduplicatesByContent())) {
+            if (settings.lacksDeduplicationId(message)) {
                 return new Reply.Rejected(RejectionCode.DEDUPLICATION_REQUIRED, "");
             }
         }
@@ -57,12 +59,14 @@ public final class FifoRules {
         }
         queue.messages().showDelayed();
         List<Reply> replies = new ArrayList<>(command.messages().size());
-        SendKeys keys = new SendKeys(queue.ledger().base(), context.tx(), context.nowMillis());
+        SendKeys keys = new SendKeys(queue.ledger().base(), context);
         Set<String> stopped = new TreeSet<>();
         for (Outgoing message : command.messages()) {
             Reply reply = stopped.contains(message.groupId())
                     ? new Reply.Rejected(RejectionCode.EARLIER_MESSAGE_FAILED)
-                    : keys.once(message.key(), () -> send(message, queue, settings.sizeBytesMax()));
+                    : keys.once(
+                            message.key(),
+                            () -> settings.refusal(message).orElseGet(() -> appendUnlessDuplicate(message, queue)));
             if (command.stopGroupAtFailure() && reply instanceof Reply.Rejected) {
                 stopped.add(message.groupId());
             }
@@ -72,15 +76,18 @@ public final class FifoRules {
         return new QueueReply.Sent(replies);
     }
 
-    private static Reply send(Outgoing message, FifoQueue queue, long sizeBytesMax) {
-        if (message.sizeBytes() > sizeBytesMax) {
-            return new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(sizeBytesMax));
+    /** Appends an output, which was checked before its input was deleted. A duplicate is dropped as in a send. */
+    public static Reply accept(Outgoing message, String from, FifoQueue queue) {
+        queue.messages().showDelayed();
+        long sequence = queue.ledger().base().nextSequence();
+        Reply reply = appendUnlessDuplicate(message, queue);
+        if (queue.ledger().base().nextSequence() > sequence) {
+            Traces.came(sequence, from, queue.ledger().base(), queue.context());
         }
-        Optional<Reply> tooLong = MessageLifetimes.lifetimeProblem(
-                message.ttlMillis(), queue.ledger().base().settings());
-        if (tooLong.isPresent()) {
-            return tooLong.get();
-        }
+        return reply;
+    }
+
+    private static Reply appendUnlessDuplicate(Outgoing message, FifoQueue queue) {
         OptionalLong original = queue.memory().original(message);
         if (original.isPresent()) {
             return new QueueReply.SentOne(original.getAsLong());
@@ -112,24 +119,38 @@ public final class FifoRules {
                 : new QueueReply.Received(List.of(), ThrottleReason.EXPIRING);
     }
 
-    /** A receipt deletes only while its lease lasts; deleting a message that is already gone succeeds. */
-    public static Reply delete(QueueCommand.Delete command, FifoQueue queue, ApplyContext context) {
-        List<Reply> replies = new ArrayList<>(command.receipts().size());
-        for (Receipt receipt : command.receipts()) {
-            Optional<FifoEntryRow> row = queue.messages().find(receipt.sequence());
-            if (command.strict() && !leases(receipt, queue.messages())) {
-                replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
-            } else if (row.isPresent() && !queue.messages().holds(row.get(), receipt.lease())) {
-                replies.add(new Reply.Rejected(RejectionCode.RECEIPT_EXPIRED, ""));
-            } else {
-                row.ifPresent(held -> {
-                    queue.messages().remove(receipt.sequence(), held);
-                    Traces.deleted(receipt, queue.ledger().base(), context);
-                });
-                replies.add(Reply.Done.DONE);
-            }
+    /** A receipt deletes only while its lease lasts. Returns a rejection unless it has removed the message. */
+    public static Reply delete(Receipt receipt, boolean strict, FifoQueue queue) {
+        Optional<FifoEntryRow> row = queue.messages().find(receipt.sequence());
+        if (strict && !leases(receipt, queue.messages())) {
+            return new Reply.Rejected(RejectionCode.LEASE_LOST, "");
         }
-        return new QueueReply.Settled(replies);
+        if (row.isEmpty()) {
+            return new Reply.Rejected(RejectionCode.MESSAGE_GONE);
+        }
+        if (!queue.messages().holds(row.get(), receipt.lease())) {
+            return new Reply.Rejected(RejectionCode.RECEIPT_EXPIRED, "");
+        }
+        queue.messages().remove(receipt.sequence(), row.get());
+        Traces.deleted(receipt, queue.ledger().base(), queue.context());
+        return Reply.Done.DONE;
+    }
+
+    /** Moves the rejected ones of these messages that are first in their message groups. Receives move the others. */
+    public static void moveRejected(List<Receipt> receipts, FifoQueue queue) {
+        DeadLetters deadLetters = new DeadLetters(queue.ledger().base(), queue.context());
+        FifoMessageRemoval removal =
+                new FifoMessageRemoval(queue, queue.context().tx());
+        for (Receipt receipt : receipts) {
+            queue.messages()
+                    .find(receipt.sequence())
+                    .filter(row -> row.history().rejected()
+                            && deadLetters.isPossible()
+                            && !deadLetters.isFull()
+                            && queue.groups().of(row.group()).first() == receipt.sequence())
+                    .ifPresent(row ->
+                            deadLetters.move(removal.take(receipt.sequence(), row), DeadLetterInfo.Cause.RECEIVES));
+        }
     }
 
     public static Reply changeVisibility(QueueCommand.ChangeVisibility command, FifoQueue queue) {
@@ -138,7 +159,7 @@ public final class FifoRules {
             if (command.strict() && !leases(change.receipt(), queue.messages())) {
                 replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
             } else {
-                replies.add(hide(command, change, queue.messages(), queue.context()));
+                replies.add(hide(command, change, queue));
             }
         }
         return new QueueReply.Settled(replies);
@@ -170,10 +191,9 @@ public final class FifoRules {
     }
 
     private static Reply hide(
-            QueueCommand.ChangeVisibility command,
-            QueueCommand.VisibilityChange change,
-            FifoMessages messages,
-            ApplyContext context) {
+            QueueCommand.ChangeVisibility command, QueueCommand.VisibilityChange change, FifoQueue queue) {
+        FifoMessages messages = queue.messages();
+        ApplyContext context = queue.context();
         long sequence = change.receipt().sequence();
         Optional<FifoEntryRow> row = messages.find(sequence);
         if (row.isEmpty()) {
@@ -189,8 +209,13 @@ public final class FifoRules {
             messages.returnUnseen(sequence);
             return Reply.Done.DONE;
         }
-        LeaseChange lease =
-                LeaseChange.of(command, change, row.get().dueMillis(), row.get().history(), context);
+        LeaseChange lease = LeaseChange.of(
+                command,
+                change,
+                row.get().dueMillis(),
+                row.get().history(),
+                queue.ledger().base(),
+                context);
         if (lease.dueMillis() > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
             return new Reply.Rejected(
                     RejectionCode.HIDDEN_TOO_LONG, Long.toString(Limits.VISIBILITY_MILLIS_MAX / 1000));

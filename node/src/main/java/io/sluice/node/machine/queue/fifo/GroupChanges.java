@@ -95,7 +95,7 @@ public final class GroupChanges {
         }
         if (skip.discard()) {
             queue.messages().remove(sequence, row.get());
-            Traces.discarded(sequence, queue.ledger().base(), context);
+            Traces.discarded(sequence, "skip", queue.ledger().base(), context);
         } else {
             DeadLetters deadLetters = deadLetters();
             if (!deadLetters.isPossible()) {

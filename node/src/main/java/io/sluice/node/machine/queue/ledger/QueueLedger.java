@@ -1,6 +1,7 @@
 package io.sluice.node.machine.queue.ledger;
 
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.part.KeptKeys;
 import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Downtimes;
 import io.sluice.node.model.Format;
@@ -12,19 +13,19 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.ArrivalsCount;
-import io.sluice.node.state.queue.KeysCount;
 import io.sluice.node.state.queue.LifetimesCount;
 import io.sluice.node.state.queue.QueueSettingsRow;
 import io.sluice.node.state.queue.QueueStateRow;
 import io.sluice.node.state.queue.QueueStateRow.Spans;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.TenantsCount;
+import io.sluice.node.state.sendkey.KeysCount;
 import io.sluice.node.state.tablet.TabletTables;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** One queue during one command: its settings, and its counters and cursors, which the command changes. */
-public final class QueueLedger {
+public final class QueueLedger implements KeptKeys.Owner {
     /** Wake time of a group that only a change of its messages or of the limits can open. */
     static final long NEVER = Long.MAX_VALUE - 1;
 
@@ -439,10 +440,12 @@ public final class QueueLedger {
         return delivery;
     }
 
-    void setKeys(KeysCount keys) {
+    @Override
+    public void setKeys(KeysCount keys) {
         this.keys = keys;
     }
 
+    @Override
     public KeysCount keys() {
         return keys;
     }

@@ -1,8 +1,14 @@
 package io.sluice.node.machine.queue.ledger;
 
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.RetryPolicy;
 import io.sluice.node.state.queue.QueueSettingsRow;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Settings of a queue as numbers, with the defaults of AWS. */
 public record QueueSettings(QueueSettingsRow row) {
@@ -62,6 +68,33 @@ public record QueueSettings(QueueSettingsRow row) {
         return priority == Limits.PRIORITY_DEFAULT
                 || QueueAttribute.MESSAGE_PRIORITIES.isTrueIn(row.attributes())
                 || (!isFifo() && QueueAttribute.EXTENSIONS.isTrueIn(row.attributes()));
+    }
+
+    /** Why these settings do not allow a message; empty if they do. */
+    public Optional<Reply> refusal(Outgoing message) {
+        if (message.sizeBytes() > sizeBytesMax()) {
+            return Optional.of(new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(sizeBytesMax())));
+        }
+        return knows(message.priority())
+                ? lifetimeProblem(message.ttlMillis())
+                : Optional.of(new Reply.Rejected(RejectionCode.NO_PRIORITIES, ""));
+    }
+
+    /** The rejection of a time to live that is longer than the queue's retention. */
+    public Optional<Reply> lifetimeProblem(OptionalLong ttlMillis) {
+        return ttlMillis.isPresent() && ttlMillis.getAsLong() > retentionMillis()
+                ? Optional.of(
+                        new Reply.Rejected(RejectionCode.LIFETIME_TOO_LONG, Long.toString(retentionMillis() / 1000)))
+                : Optional.empty();
+    }
+
+    public boolean lacksDeduplicationId(Outgoing message) {
+        return isFifo() && (message.deduplicationId().isEmpty() || (message.byContent() && !deduplicatesByContent()));
+    }
+
+    public Optional<RetryPolicy> retryPolicy() {
+        return Optional.ofNullable(row.attributes().get(QueueAttribute.RETRY_POLICY.awsName()))
+                .flatMap(RetryPolicy::of);
     }
 
     private long millis(QueueAttribute seconds) {

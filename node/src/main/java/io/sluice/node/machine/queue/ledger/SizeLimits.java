@@ -27,10 +27,11 @@ public final class SizeLimits {
 
     /** The rejection of new messages and schedules; empty if the queue has room. */
     public static Optional<Reply> refusal(QueueLedger ledger, ApplyContext context) {
-        if (!isLimited(ledger, context)) {
-            return Optional.empty();
-        }
-        ResourceSize size = size(context.tx(), ledger);
+        return isLimited(ledger, context) ? refusal(size(context.tx(), ledger)) : Optional.empty();
+    }
+
+    /** The rejection of new messages by a queue of this size; empty if it has room. */
+    public static Optional<Reply> refusal(ResourceSize size) {
         return size.isFull()
                 ? Optional.of(new Reply.Rejected(RejectionCode.QUEUE_FULL, reached(size)))
                 : Optional.empty();
@@ -47,7 +48,7 @@ public final class SizeLimits {
             return Optional.empty();
         }
         return refusal(ledger, context).filter(full -> {
-            SendKeys keys = new SendKeys(ledger, context.tx(), context.nowMillis());
+            SendKeys keys = new SendKeys(ledger, context);
             return !send.messages().stream().allMatch(one -> keys.remembers(one.key()) || isDuplicate.test(one));
         });
     }

@@ -81,7 +81,7 @@ public final class Traces {
                 continue;
             }
             QueueCommand.VisibilityChange change = command.changes().get(i);
-            boolean shows = change.visibilityMillis() == 0;
+            boolean shows = change.visibilityMillis() == 0 || LeaseChange.endsLease(command, ledger, context);
             note(
                     change.receipt().sequence(),
                     event(
@@ -157,10 +157,10 @@ public final class Traces {
         }
     }
 
-    /** Records that an operator has discarded a message. */
-    public static void discarded(long sequence, QueueLedger ledger, ApplyContext context) {
+    /** Records that an operator has discarded a message, and by what means. */
+    public static void discarded(long sequence, String means, QueueLedger ledger, ApplyContext context) {
         if (ledger.traceMillis() > 0) {
-            note(sequence, event(Kind.DELETED, 0, 0, "skip", context), ledger, context);
+            note(sequence, event(Kind.DELETED, 0, 0, means, context), ledger, context);
         }
     }
 

@@ -53,6 +53,10 @@ final class MovedMessages {
         }
     }
 
+    void discarded() {
+        arrived++;
+    }
+
     long count() {
         return arrived + left;
     }

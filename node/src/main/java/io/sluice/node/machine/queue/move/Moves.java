@@ -7,7 +7,6 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
-import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.relocation.Routes;
@@ -63,8 +62,13 @@ public final class Moves {
                         command.perSecond(),
                         context.nowMillis(),
                         ledger.visible(),
-                        command.creator()),
-                command.picks().map(filter -> SelectiveMove.begin(filter, end(ledger), context.nowMillis())));
+                        command.creator(),
+                        command.discards()),
+                command.picks()
+                        .map(filter -> SelectiveMove.begin(
+                                filter,
+                                end(ledger).atMost(command.until().orElse(BrowseCursor.END)),
+                                context.nowMillis())));
         tx.insert(QueueTables.MOVES, key(command.queue(), number), row);
         tx.put(QueueTables.RUNNING_MOVES, new Keys.OfResource(command.queue()), new RunningMoveRow(number));
         context.moving(command.queue(), nextMillis(row));
@@ -178,7 +182,11 @@ public final class Moves {
     }
 
     static int perSecond(MoveRow row) {
-        return row.perSecond() == 0 ? Limits.MOVES_PER_SECOND_MAX : row.perSecond();
+        if (row.perSecond() > 0) {
+            return row.perSecond();
+        }
+        // Dead letters return to consumers that have just failed, so they have a limit by default.
+        return row.isByExpression() ? Limits.RATE_MESSAGES_MAX : Limits.MOVES_PER_SECOND_MAX;
     }
 
     /** Number of the running move of a queue. */
@@ -223,7 +231,7 @@ public final class Moves {
 
     /** Whether a move must wait because its destination is on another tablet and the outbox channel is full. */
     static boolean isChannelFull(ResourceId from, Destination to, View view) {
-        return Outbox.waiting(view, Routes.channel(view, from, to.queue(), to.tablet())) >= Limits.OUTBOX_CHANNEL_MAX
+        return Routes.isFull(view, from, to.queue(), to.tablet())
                 && QueueLedger.of(view, to.queue()).isEmpty();
     }
 }

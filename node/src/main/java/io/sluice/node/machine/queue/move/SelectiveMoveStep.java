@@ -78,8 +78,8 @@ public final class SelectiveMoveStep {
         return Math.min(allowed, Limits.MOVED_PER_ENTRY_MAX);
     }
 
-    /** Moves the messages that the leader found. */
-    public void take(MoveSelected command, MoveRow row) {
+    /** Moves the messages that the leader found; false if the same command must be repeated to reach them. */
+    public boolean take(MoveSelected command, MoveRow row) {
         SelectiveMove selection = row.selection().orElseThrow();
         boolean follows = row.state() == MoveState.RUNNING
                 && !selection.done()
@@ -87,10 +87,15 @@ public final class SelectiveMoveStep {
                 && context.nowMillis() >= selection.pass().notBeforeMillis();
         if (!follows) {
             context.moving(ledger.queue(), Moves.nextMillis(row));
-            return;
+            return true;
         }
         targets.addAll(selection.targets());
         SkippedMessages skipped = new SkippedMessages(selection.pass());
+        if (selection.isByExpression()
+                && !removal.reach(
+                        command.sequences().stream().filter(skipped::isMeant).toList())) {
+            return false;
+        }
         long most = most(row);
         int tried = 0;
         for (long sequence : command.sequences()) {
@@ -103,22 +108,43 @@ public final class SelectiveMoveStep {
             tried++;
         }
         moved.store(moved.counted(row, paidMillis(row)).picking(after(command, selection, skipped, tried - 1)));
+        return true;
     }
 
     private void attempt(long sequence, MoveRow row, long most, SkippedMessages skipped) {
-        Optional<String> group = removal.group(sequence);
-        // An undo must not wait for the end of a delay, because consumers would get the message first.
-        boolean takesDelayed = undoes(row) && context.moment().format() >= Format.UNDO_OF_DELAYED;
-        boolean canTake = removal.canTake(sequence) || (takesDelayed && removal.isDelayed(sequence));
+        // Only a move must keep the order of a message group.
+        Optional<String> group = row.terms().discards() ? Optional.empty() : removal.group(sequence);
+        boolean canTake = removal.canTake(sequence) || (removal.isDelayed(sequence) && takesDelayed(sequence, row));
         if (undoes(row) && removal.receives(sequence) > 0) {
             // Somebody has received it since the redrive that this one undoes.
             return;
         }
         if (canTake && moved.count() < most && !skipped.blocks(group)) {
-            move(sequence, row);
+            if (row.terms().discards()) {
+                discard(sequence);
+            } else {
+                move(sequence, row);
+            }
         } else if (canTake || removal.isHeldBack(sequence)) {
             skipped.passOver(group);
         }
+    }
+
+    /**
+     * An undo and a deletion must not wait for the end of a delay, because consumers would get the message first. A move
+     * would end the delay, so it takes only a message that waits for a retry.
+     */
+    private boolean takesDelayed(long sequence, MoveRow row) {
+        return (undoes(row) && context.moment().format() >= Format.UNDO_OF_DELAYED)
+                || row.terms().discards()
+                || (row.isByExpression() && removal.receives(sequence) > 0);
+    }
+
+    private void discard(long sequence) {
+        removal.remove(sequence);
+        context.cleanup().spend(1);
+        Traces.discarded(sequence, "expression", ledger, context);
+        moved.discarded();
     }
 
     /**

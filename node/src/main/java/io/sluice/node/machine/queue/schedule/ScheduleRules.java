@@ -6,7 +6,6 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.ScheduleCommand.Following;
 import io.sluice.node.machine.ApplyContext;
-import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
@@ -62,7 +61,7 @@ public final class ScheduleRules {
         if (command.message().key().isEmpty()) {
             return add(command, ledger.get(), context);
         }
-        SendKeys keys = new SendKeys(ledger.get(), context.tx(), context.nowMillis());
+        SendKeys keys = new SendKeys(ledger.get(), context);
         Reply reply = keys.once(command.message().key(), () -> add(command, ledger.get(), context));
         keys.save();
         ledger.get().store(context.tx());
@@ -74,7 +73,7 @@ public final class ScheduleRules {
             ScheduleCommand.Schedule command, QueueLedger ledger, ApplyContext context) {
         FifoQueue queue = FifoQueue.open(ledger, context);
         queue.messages().showDelayed();
-        SendKeys keys = new SendKeys(ledger, context.tx(), context.nowMillis());
+        SendKeys keys = new SendKeys(ledger, context);
         Reply reply = keys.once(command.message().key(), () -> {
             OptionalLong original = queue.memory().original(command.message());
             if (original.isPresent()) {
@@ -128,8 +127,7 @@ public final class ScheduleRules {
             return Optional.of(
                     new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(settings.sizeBytesMax())));
         }
-        Optional<Reply> lifetime =
-                MessageLifetimes.lifetimeProblem(command.message().ttlMillis(), settings);
+        Optional<Reply> lifetime = settings.lifetimeProblem(command.message().ttlMillis());
         if (lifetime.isPresent()) {
             return lifetime;
         }

@@ -9,6 +9,7 @@ import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
 import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.ScheduleRow;
 import io.sluice.node.state.queue.ScheduledMessageRow;
 import java.util.Optional;
@@ -44,7 +45,12 @@ final class ScheduledSends {
             return;
         }
         long sequence = new StandardSends(ledger, context)
-                .append(message.payload(), 0, message.ttlMillis(), schedule.groupId(), schedule.priority());
+                .append(
+                        new MessageRow(context.nowMillis(), message.payload()),
+                        0,
+                        message.ttlMillis(),
+                        schedule.groupId(),
+                        schedule.priority());
         Traces.scheduled(sequence, id, ledger, context);
     }
 

@@ -11,6 +11,7 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.ReceiveBatch;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.MessageStateRow;
@@ -175,12 +176,25 @@ public final class Deliveries implements FairDeliveries.Leases {
         }
     }
 
+    /** Moves the rejected ones of these messages to the dead-letter queue, as many as this command may. */
+    public void moveRejected(List<Receipt> receipts) {
+        for (Receipt receipt : receipts) {
+            held.find(receipt.sequence())
+                    .filter(row -> row.history().rejected() && deadLetters.isPossible() && !deadLetters.isFull())
+                    .ifPresent(row ->
+                            deadLetters.move(departures.take(receipt.sequence(), row), DeadLetterInfo.Cause.RECEIVES));
+        }
+    }
+
     /** Only its payload's row may tell whether a message is dead, and this entry has read enough of those. */
     private boolean mustWait(MessageStateRow row) {
         return deadLetters.reachesLimit(row.receives()) && ledger.cleanup().isExhausted();
     }
 
     private boolean isDead(long sequence, MessageStateRow row) {
+        if (row.history().rejected() && deadLetters.isPossible()) {
+            return true;
+        }
         return deadLetters.reachesLimit(row.receives())
                 && deadLetters.takes(
                         QueueTables.arrived(sequence)

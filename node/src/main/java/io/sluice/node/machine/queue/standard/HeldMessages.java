@@ -4,6 +4,7 @@ import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
+import io.sluice.node.machine.queue.ledger.Retries;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.Receipt;
@@ -67,9 +68,7 @@ public final class HeldMessages implements Retention.Dropper {
                 new MessageStateRow(State.DELAYED, 0, 0, 0, dueMillis, 0, history, rank));
         begin(sequence, history);
         tx.insert(QueueTables.DUE, due(dueMillis, sequence), EmptyRow.MARK);
-        ledger.addDelayed(1);
-        tenant(rank).ifPresent(tenant -> tenant.delayed++);
-        ledger.dueAt(dueMillis);
+        countDelayed(dueMillis, rank);
     }
 
     /** Adds a new message that is visible, behind all that became visible before. The row has its earlier receives. */
@@ -126,7 +125,7 @@ public final class HeldMessages implements Retention.Dropper {
                 ? lease.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
                 : lease.history();
         if (returns) {
-            giveBack(sequence, row, history);
+            retry(sequence, row, history, nowMillis);
         } else {
             hide(sequence, row.leasedUntil(dueMillis, history));
         }
@@ -202,19 +201,46 @@ public final class HeldMessages implements Retention.Dropper {
             due.add(key);
             return true;
         });
+        // Before the loop, because a retry may be due earlier.
+        ledger.setDueFloorMillis(floor[0]);
         for (Keys.Due key : due) {
             MessageStateRow row =
                     get(key.number()).orElseThrow(() -> new IllegalStateException("a due message is not held: " + key));
             detach(key.number(), row);
-            giveBack(
-                    key.number(),
-                    row,
-                    row.state() == State.LEASED
-                            ? row.history().failed(row.failedAt(nowMillis, ReceiveFailure.TIMED_OUT))
-                            : row.history());
+            if (row.state() == State.LEASED) {
+                timeOut(key.number(), row);
+            } else {
+                giveBack(key.number(), row, row.history());
+            }
         }
-        ledger.setDueFloorMillis(floor[0]);
         ledger.cleanup().spend(due.size());
+    }
+
+    private void timeOut(long sequence, MessageStateRow row) {
+        MessageHistory history = row.history().failed(row.failedAt(nowMillis, ReceiveFailure.TIMED_OUT));
+        if (Retries.followsTimeout(row.history(), row.receives())) {
+            retry(sequence, row, history, row.dueMillis());
+        } else {
+            giveBack(sequence, row, history);
+        }
+    }
+
+    /** A message that waits for its retry is delayed, so that it takes no room under a limit of messages in flight. */
+    private void retry(long sequence, MessageStateRow row, MessageHistory history, long failedMillis) {
+        long dueMillis = failedMillis + Retries.waitMillis(sequence, row.receives(), history, ledger, tx);
+        if (dueMillis <= nowMillis) {
+            giveBack(sequence, row, history);
+            return;
+        }
+        tx.put(QueueTables.MESSAGE_STATES, key(sequence), row.delayedUntil(dueMillis, history));
+        tx.put(QueueTables.DUE, due(dueMillis, sequence), EmptyRow.MARK);
+        countDelayed(dueMillis, row.rank());
+    }
+
+    private void countDelayed(long dueMillis, Rank rank) {
+        ledger.addDelayed(1);
+        tenant(rank).ifPresent(tenant -> tenant.delayed++);
+        ledger.dueAt(dueMillis);
     }
 
     /** Removes a message from the index of its state. */

@@ -13,11 +13,14 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
+import java.util.List;
 import java.util.Optional;
 
 /** Removes visible messages from one standard queue and returns them with their full history. */
 public final class StandardMessageRemoval implements MessageRemoval, MessageLifetimes.Exit {
     private static final MessageStateRow NEVER_HELD = new MessageStateRow(MessageStateRow.State.RETURNED, 0, 0, 0, 0);
+
+    private static final int REACHED_PER_ENTRY_MAX = 2_000;
 
     private final QueueLedger ledger;
     private final HeldMessages held;
@@ -33,7 +36,7 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
     public MessageOrigin origin(long sequence) {
         MessageRow message = message(sequence);
         ledger.cleanup().spendPayload(message.payload().size());
-        return message.origin().orElseGet(() -> MessageOrigin.at(ledger.queue(), sequence));
+        return message.origin().orElseGet(() -> MessageOrigin.at(ledger.queue(), sequence, message.first()));
     }
 
     /** Removes a message that has a held row. */
@@ -120,6 +123,25 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
                         .orElseThrow(() -> new IllegalStateException("a message that ends is not held: " + sequence)));
     }
 
+    /**
+     * Messages that were never received are a range without gaps. So those up to the last one wanted get rows of their
+     * own, in their order, as if they had been returned.
+     */
+    @Override
+    public boolean reach(List<Long> sequences) {
+        long last = sequences.stream()
+                .mapToLong(Long::longValue)
+                .filter(sequence -> sequence >= ledger.cursor() && sequence < ledger.nextSequence())
+                .max()
+                .orElse(0);
+        long count = Math.clamp(last + 1 - ledger.cursor(), 0, ledger.cleanup().limit(REACHED_PER_ENTRY_MAX));
+        for (int i = 0; i < count; i++) {
+            held.show(ledger.takeFresh(), NEVER_HELD);
+        }
+        ledger.cleanup().spend(count);
+        return ledger.cursor() > last;
+    }
+
     @Override
     public boolean canTake(long sequence) {
         return held.find(sequence)
@@ -159,7 +181,7 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
 
     private MessageSnapshot snapshot(long sequence, MessageRow message, MessageStateRow row) {
         return new MessageSnapshot(
-                message.origin().orElseGet(() -> MessageOrigin.at(ledger.queue(), sequence)),
+                message.origin().orElseGet(() -> MessageOrigin.at(ledger.queue(), sequence, message.first())),
                 message.sentMillis(),
                 row.leases(),
                 row.firstReceivedMillis(),

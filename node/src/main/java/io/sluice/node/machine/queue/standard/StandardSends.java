@@ -1,13 +1,11 @@
 package io.sluice.node.machine.queue.standard;
 
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
-import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageHistory;
@@ -31,7 +29,7 @@ public final class StandardSends {
     private final QueueLedger ledger;
     private final HeldMessages held;
     private final Retention retention;
-    private final long sizeBytesMax;
+
     private final ApplyContext context;
 
     public StandardSends(QueueLedger ledger, ApplyContext context) {
@@ -42,25 +40,23 @@ public final class StandardSends {
         this.ledger = ledger;
         this.held = held;
         this.context = context;
-        sizeBytesMax = ledger.settings().sizeBytesMax();
+
         retention = new Retention(ledger, held, context.tx(), context.nowMillis());
     }
 
     /** Appends a message, or rejects it. */
     public Reply send(Outgoing message) {
-        if (message.sizeBytes() > sizeBytesMax) {
-            return new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(sizeBytesMax));
-        }
-        if (!ledger.settings().knows(message.priority())) {
-            return new Reply.Rejected(RejectionCode.NO_PRIORITIES, "");
-        }
-        return MessageLifetimes.lifetimeProblem(message.ttlMillis(), ledger.settings())
-                .orElseGet(() -> new QueueReply.SentOne(append(
-                        message.payload(),
-                        message.delayMillis().orElseGet(ledger.settings()::delayMillis),
-                        message.ttlMillis(),
-                        message.groupId(),
-                        message.priority())));
+        return ledger.settings().refusal(message).orElseGet(() -> new QueueReply.SentOne(append(message)));
+    }
+
+    /** Appends a message without checking it; returns its sequence. */
+    public long append(Outgoing message) {
+        return append(
+                new MessageRow(context.nowMillis(), message.payload()),
+                message.delayMillis().orElseGet(ledger.settings()::delayMillis),
+                message.ttlMillis(),
+                message.groupId(),
+                message.priority());
     }
 
     /**
@@ -84,13 +80,13 @@ public final class StandardSends {
     }
 
     /**
-     * Appends a message with the current time; returns its sequence.
+     * Appends a message whose row has the current time; returns its sequence.
      *
      * @param tenant name; empty for none
      */
-    public long append(Bytes payload, long delayMillis, OptionalLong ttlMillis, String tenant, int priority) {
+    public long append(MessageRow row, long delayMillis, OptionalLong ttlMillis, String tenant, int priority) {
         Rank rank = rank(tenant, priority);
-        MessageRow row = new MessageRow(context.nowMillis(), payload);
+
         if (rank.isPlain() && delayMillis == 0 && ttlMillis.isEmpty()) {
             long sequence = ledger.takeSequence();
             ledger.stored().insert(context.tx(), sequence, row);

@@ -24,4 +24,12 @@ public record BrowseCursor(
     public boolean reaches(BrowseCursor end) {
         return immediate >= end.immediate && transferred >= end.transferred && individual >= end.individual;
     }
+
+    /** The earlier of two positions, in each sequence space. */
+    public BrowseCursor atMost(BrowseCursor other) {
+        return new BrowseCursor(
+                Math.min(immediate, other.immediate),
+                Math.min(transferred, other.transferred),
+                Math.min(individual, other.individual));
+    }
 }

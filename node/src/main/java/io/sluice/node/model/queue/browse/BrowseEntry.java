@@ -3,6 +3,8 @@ package io.sluice.node.model.queue.browse;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageIdentity;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.ReceiveFailure;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Optional;
  * @param endMillis log time at which the message's own lifetime ends; 0 if only the queue's retention applies
  * @param failed failed receives from this queue, oldest first
  * @param priority {@link io.sluice.node.model.Limits#PRIORITY_DEFAULT} unless the sender set another
+ * @param first its identity before its first move; absent if it was never moved
  */
 public record BrowseEntry(
         long sequence,
@@ -33,8 +36,16 @@ public record BrowseEntry(
         Optional<MessageOrigin> origin,
         long endMillis,
         List<ReceiveFailure> failed,
-        @Proto(absent = "" + Limits.PRIORITY_DEFAULT) int priority) {
+        @Proto(absent = "" + Limits.PRIORITY_DEFAULT) int priority,
+        Optional<MessageIdentity> first) {
     public BrowseEntry {
         failed = List.copyOf(failed);
+    }
+
+    /** Why it is a dead letter, or else why its last receive failed; empty if none has. */
+    public String reason() {
+        return origin.flatMap(MessageOrigin::deadLetter)
+                .map(DeadLetterInfo::reason)
+                .orElseGet(() -> failed.isEmpty() ? "" : failed.getLast().reason());
     }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param failure empty unless the task failed
  * @param selection filter and progress of a selective move; absent if the task moves all messages
  * @param sources the queues to which the task returns messages, as far as it has met them; empty once it has ended
+ * @param discards whether it deletes its messages instead of moving them
  */
 public record MoveEntry(
         long number,
@@ -27,4 +28,5 @@ public record MoveEntry(
         String failure,
         @Proto("picking") Optional<SelectiveMove> selection,
         Optional<Creator> creator,
-        List<String> sources) {}
+        List<String> sources,
+        boolean discards) {}

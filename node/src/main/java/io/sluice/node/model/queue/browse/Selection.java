@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Selects dead letters, or messages that a redrive has moved.
  *
- * @param reasons any of these reasons; empty for all
+ * @param reasons any of these reasons, whole or as {@link ReasonMask} shows them; empty for all
  * @param sources names of source queues, any of these; empty for all
  * @param ids identities of messages, any of these; empty for all
  * @param broughtBy if present, selects only messages that this redrive moved and that nobody has received since; the
@@ -41,7 +41,9 @@ public record Selection(
             return receives == 0 && source.map(RedriveSource::by).equals(broughtBy);
         }
         return !identity.source().equals(MessageOrigin.NO_QUEUE)
-                && (reasons.isEmpty() || reasons.contains(reason(identity)))
+                && (reasons.isEmpty()
+                        || reasons.contains(reason(identity))
+                        || reasons.contains(ReasonMask.of(reason(identity))))
                 && (sources.isEmpty() || sources.contains(identity.sourceName()))
                 && (ids.isEmpty() || ids.contains(new MessageIdentity(identity.queue(), identity.sequence())));
     }

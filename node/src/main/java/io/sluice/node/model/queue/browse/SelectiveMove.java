@@ -38,4 +38,9 @@ public record SelectiveMove(
     public SelectiveMove again(long atMillis) {
         return new SelectiveMove(filter, BrowseCursor.START, scanned, false, targets, pass.again(atMillis));
     }
+
+    /** Whether it may take any message, and not only dead letters or those of a redrive. */
+    public boolean isByExpression() {
+        return filter.selection().isEmpty();
+    }
 }

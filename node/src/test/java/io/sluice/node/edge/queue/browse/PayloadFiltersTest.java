@@ -157,6 +157,7 @@ public final class PayloadFiltersTest {
                 Optional.empty(),
                 0,
                 List.of(),
-                4);
+                4,
+                Optional.empty());
     }
 }

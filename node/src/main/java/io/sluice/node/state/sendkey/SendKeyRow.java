@@ -1,4 +1,4 @@
-package io.sluice.node.state.queue;
+package io.sluice.node.state.sendkey;
 
 import io.sluice.node.model.Bytes;
 

@@ -1,4 +1,4 @@
-package io.sluice.node.state.queue;
+package io.sluice.node.state.sendkey;
 
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
@@ -6,11 +6,11 @@ import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
 
-/** Tables of idempotency keys. Queues that never received one have no rows here. */
+/** Tables of idempotency keys. Queues and topics that never received one have no rows here. */
 public final class SendKeyTables {
-    private static final QueueRowsCodec CODEC = new GeneratedQueueRowsCodec();
+    private static final SendKeyRowsCodec CODEC = new GeneratedSendKeyRowsCodec();
 
-    /** Replies by queue and idempotency key. */
+    /** Replies by resource and idempotency key. */
     public static final Table<Keys.TextIn, SendKeyRow> KEYS = new Table<>(
             TableId.SEND_KEYS,
             Keys.TEXT_IN,
@@ -19,7 +19,7 @@ public final class SendKeyTables {
                     // The key may have 128 characters.
                     row -> 256 + row.scheduleId().length()));
 
-    /** Idempotency keys in order of expiry, by queue, time and number. */
+    /** Idempotency keys in order of expiry, by resource, time and number. */
     public static final Table<Keys.Due, SendKeysDueRow> DUE = new Table<>(
             TableId.SEND_KEYS_DUE,
             Keys.DUE,

@@ -1,7 +1,7 @@
-package io.sluice.node.state.queue;
+package io.sluice.node.state.sendkey;
 
 /**
- * Counters of the idempotency keys that a queue remembers.
+ * Counters of the idempotency keys that a queue or a topic remembers.
  *
  * @param next number of the next row in {@link SendKeyTables#DUE}
  * @param count number of keys, including expired ones that are not yet deleted

@@ -1,0 +1,113 @@
+package io.sluice.node.edge.output;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.sluice.node.api.access.Action;
+import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.Failures;
+import io.sluice.node.api.call.Validated;
+import io.sluice.node.api.resource.LocatedResource;
+import io.sluice.node.api.topic.Publications;
+import io.sluice.node.api.topic.TopicErrors;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.queue.message.MessageValidator;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.edge.topic.settings.TopicRouting;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds the targets of outputs for callers who may send to them. What a target's leader has told is used for a second,
+ * so that a deletion costs no further round trip. Thread-safe.
+ */
+final class OutputTargets {
+    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
+    private static final Action PUBLISH = Action.of(ResourceKind.TOPIC, "Publish");
+    private static final int KEPT_MAX = 10_000;
+    private static final long KEPT_MILLIS = 1_000;
+
+    /** Enough for an election, and leaves the other entries of a request time for their command. */
+    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ServiceParts parts;
+    private final QueueRouting queues;
+    private final TopicRouting topics;
+    private final MessageValidator validator;
+    private final Publications publications;
+    private final Cache<ResourceId, Kept> kept =
+            CacheBuilder.newBuilder().maximumSize(KEPT_MAX).build();
+
+    /** A target as an output names it. */
+    record Address(boolean isTopic, String text) {
+        static Address of(io.sluice.api.v1.Output output) {
+            return new Address(
+                    output.hasTopicArn(), output.hasTopicArn() ? output.getTopicArn() : output.getQueueUrl());
+        }
+    }
+
+    private record Kept(CompletableFuture<OutputTarget> target, long millis) {}
+
+    OutputTargets(ServiceParts parts, QueueRouting queues, MessageValidator validator) {
+        this.parts = parts;
+        this.queues = queues;
+        this.topics = new TopicRouting(parts);
+        this.validator = validator;
+        this.publications = new Publications(parts.cipher());
+    }
+
+    /**
+     * Never fails: an error concerns only the entries with this target.
+     *
+     * @param anew true to ask the target's leader, whatever is kept
+     */
+    CompletableFuture<Validated<OutputTarget>> find(ApiCall call, Address address, boolean anew) {
+        return CompletableFuture.completedFuture(address)
+                .thenCompose(any -> locate(call, address))
+                .thenCompose(found -> read(found, anew))
+                .thenApply(Validated::good)
+                .exceptionally(thrown -> Validated.bad(Failures.error(thrown)));
+    }
+
+    private CompletableFuture<LocatedResource> locate(ApiCall call, Address address) {
+        OutputTarget.require(!address.text().isEmpty(), "An output needs a queue or a topic.");
+        return address.isTopic()
+                ? topics.locate(call.as(PUBLISH), address.text())
+                : queues.locate(call.as(SEND), address.text());
+    }
+
+    private CompletableFuture<OutputTarget> read(LocatedResource resource, boolean anew) {
+        long nowMillis = parts.clockMillis().getAsLong();
+        Kept known = kept.getIfPresent(resource.id());
+        if (anew || known == null || Math.abs(nowMillis - known.millis()) >= KEPT_MILLIS) {
+            known = new Kept(
+                    resource.name().kind() == ResourceKind.TOPIC ? readTopic(resource) : readQueue(resource),
+                    nowMillis);
+            kept.put(resource.id(), known);
+        }
+        return known.target();
+    }
+
+    private CompletableFuture<OutputTarget> readQueue(LocatedResource queue) {
+        return ask(queue, new QueueQuery.DescribeQueue(queue.id()))
+                .thenApply(reply -> QueueRouting.expect(QueueReply.QueueDescribed.class, reply, queue.name()))
+                .thenApply(found -> new QueueTarget(queue, found, validator, parts.clockMillis()));
+    }
+
+    private CompletableFuture<OutputTarget> readTopic(LocatedResource topic) {
+        return ask(topic, new TopicQuery.Describe(topic.id()))
+                .thenApply(reply ->
+                        new TopicTarget(topic, TopicErrors.expect(TopicReply.Described.class, reply), publications));
+    }
+
+    private CompletableFuture<Reply> ask(LocatedResource resource, Query query) {
+        return parts.router().query(resource.tablet(), query, System.nanoTime() + ASK_NANOS);
+    }
+}
