@@ -19,6 +19,7 @@ import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import io.sluice.node.model.queue.WaitMode;
 import io.sluice.node.model.queue.browse.BrowseCursor;
 import io.sluice.node.model.queue.browse.BrowseFilter;
@@ -106,7 +107,8 @@ final class Actions {
                 line.has("newest") ? OptionalLong.of(line.number("newest", 0)) : OptionalLong.empty(),
                 line.number("max", 100),
                 line.number("bytes", 1000),
-                line.number("scan", 1000));
+                line.number("scan", 1000),
+                MoveActions.until(line));
     }
 
     Command command(ScriptLine line) {
@@ -132,6 +134,7 @@ final class Actions {
                         .or(() -> schedules.command(line))
                         .or(() -> groups.command(line))
                         .or(() -> delivery.command(line))
+                        .or(() -> new OutputActions(queues).command(line))
                         .or(() -> new JournalActions(queues).command(line))
                         .or(() -> new LeaseActions(queues).command(line))
                         .or(() -> new RelocationActions(queues).command(line))
@@ -248,7 +251,8 @@ final class Actions {
                         .toList(),
                 line.has("strict"),
                 line.find("reason").orElse(""),
-                line.has("unseen"));
+                line.has("unseen"),
+                VisibilityPurpose.valueOf(line.find("purpose").orElse("SET")));
     }
 
     private ResourceId queue(ScriptLine line) {

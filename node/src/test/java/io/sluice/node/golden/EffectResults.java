@@ -42,6 +42,9 @@ record EffectResults(Function<ResourceId, String> names, LongFunction<String> ti
         if (effect instanceof Effect.Outbound outbound) {
             return "send to subscription " + outbound.subscription();
         }
+        if (effect instanceof Effect.OutputsDropped dropped) {
+            return dropped.count() + " outputs ended with " + dropped.target().name();
+        }
         if (effect instanceof Effect.Gone gone) {
             return names.apply(gone.resource()) + " is gone";
         }

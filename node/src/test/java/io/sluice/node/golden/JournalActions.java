@@ -148,7 +148,13 @@ record JournalActions(Function<String, ResourceId> ids) {
                 id(),
                 line.list("bodies").stream()
                         .map(body -> new Publication(
-                                ScriptLine.bytes(body), body.length(), group, body, line.has("by-content")))
+                                ScriptLine.bytes(body),
+                                body.length(),
+                                group,
+                                body,
+                                line.has("by-content"),
+                                Actions.key(line, line.find("key").orElse(""), body)
+                                        .map(key -> new Publication.Key(key.key(), key.windowMillis(), key.content()))))
                         .toList());
     }
 

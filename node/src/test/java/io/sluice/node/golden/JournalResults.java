@@ -37,7 +37,7 @@ record JournalResults(LongFunction<String> time) {
     }
 
     public String published(TopicReply.Published reply) {
-        return "published " + reply.numbers();
+        return "published " + reply.numbers() + (reply.replayed().isEmpty() ? "" : ", again at " + reply.replayed());
     }
 
     public String undelivered(TopicReply.Undelivered reply) {

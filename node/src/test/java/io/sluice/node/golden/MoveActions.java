@@ -83,8 +83,11 @@ final class MoveActions {
                                         0,
                                         Long.MAX_VALUE,
                                         line.find("where").orElse(""),
-                                        Optional.of(selection))),
-                        line.find("by").map(user -> new Creator("000000000000", user, "", "", "", ""))));
+                                        Optional.of(selection)))
+                                .or(() -> Optional.of(BrowseFilter.ALL).filter(any -> line.has("by-expression"))),
+                        line.find("by").map(user -> new Creator("000000000000", user, "", "", "", "")),
+                        line.has("discard"),
+                        until(line)));
             case "move-picked" ->
                 Optional.of(new QueueCommand.MoveSelected(
                         queues.apply(line.text("queue")),
@@ -107,6 +110,10 @@ final class MoveActions {
         Destination to = destination(text);
         return new TabletCommand.Replacement(
                 Long.parseLong(line.list("refused").get(0)), to.queue(), to.tablet(), line.number("residence", 0));
+    }
+
+    static Optional<BrowseCursor> until(ScriptLine line) {
+        return line.find("until").map(any -> cursor(line, "until"));
     }
 
     private static BrowseCursor cursor(ScriptLine line, String name) {

@@ -72,6 +72,14 @@ final class MoveResults {
         if (outboxMessage instanceof OutboxMessage.OfRelocation of) {
             return of instanceof OutboxMessage.CopyPart part ? RelocationActions.shown(part) : "discard the copy";
         }
+        if (outboxMessage instanceof OutboxMessage.OfOutput sent) {
+            return "output '%s' from %s to %s%s"
+                    .formatted(
+                            ScriptLine.text(sent.output().payload()),
+                            sent.fromName(),
+                            names.apply(sent.to()),
+                            sent.residence() == Residence.UNKNOWN ? "" : " at residence " + sent.residence());
+        }
         OutboxMessage.Message message = (OutboxMessage.Message) outboxMessage;
         return "'%s' received %d times, from %s to %s%s"
                 .formatted(

@@ -152,7 +152,9 @@ final class Results {
                         time(one.sentMillis()),
                         time(one.firstReceivedMillis()),
                         one.unseen() == 0 ? "" : " unseen " + one.unseen(),
-                        one.movedAs().map(id -> " moved as " + identity(id)).orElse(""),
+                        one.movedAs()
+                                .map(id -> " moved as " + identity(id) + first(id))
+                                .orElse(""),
                         one.origin().map(this::origin).orElse(""));
     }
 
@@ -162,7 +164,14 @@ final class Results {
                 : " dead letter of " + origin.sourceName()
                         + (origin.sourceTablet().equals(MessageOrigin.HERE) ? "" : " on " + origin.sourceTablet())
                         + origin.deadLetter().map(this::deadLetter).orElse("");
-        return " once " + names.apply(origin.queue()) + "/" + ScriptLine.sequence(origin.sequence()) + source;
+        return " once " + names.apply(origin.queue()) + "/" + ScriptLine.sequence(origin.sequence()) + first(origin)
+                + source;
+    }
+
+    private String first(MessageOrigin origin) {
+        return origin.first()
+                .map(id -> " at first " + names.apply(id.queue()) + "/" + ScriptLine.sequence(id.sequence()))
+                .orElse("");
     }
 
     public String accepted(TabletReply.Accepted reply) {

@@ -1,6 +1,7 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.AllRows;
@@ -9,10 +10,14 @@ import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.sendkey.KeysCount;
+import io.sluice.node.state.tablet.OutboxChannelRow;
+import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.BacklogRow;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The verbs of scripts that reach past the rules to the rows. */
 final class RowActions {
@@ -45,5 +50,20 @@ final class RowActions {
                 ? BacklogRow.EMPTY.counted(0, 1, Limits.FAILED_BYTES_MAX)
                 : BacklogRow.EMPTY.counted(1, 0, Limits.OUTBOUND_BYTES_MAX);
         tx.put(TopicTables.BACKLOGS, new Keys.InResource(topic, line.number("id", 0)), full);
+    }
+
+    /** Sets the count of a queue's idempotency keys, or of an outbox channel, to its limit. */
+    static void fill(ScriptLine line, Function<String, ResourceId> queues, Tx tx) {
+        if (line.has("to")) {
+            tx.put(
+                    TabletTables.OUTBOX_CHANNELS,
+                    new Keys.OfNumber(line.number("to", 0)),
+                    new OutboxChannelRow(1, 1 + Limits.OUTBOX_CHANNEL_MAX - line.number("room", 0)));
+        } else {
+            QueueLedger ledger =
+                    QueueLedger.of(tx, queues.apply(line.text("queue"))).orElseThrow();
+            ledger.setKeys(new KeysCount(1, Limits.KEYS_MAX, Stage.BEGIN_MILLIS + Limits.KEY_WINDOW_MILLIS_MAX));
+            ledger.store(tx);
+        }
     }
 }

@@ -103,6 +103,11 @@ final class Stage {
                     RowActions.fillBacklog(scriptLine, queue("t"), tx);
                     return result.add("filled");
                 });
+            case "fill-keys", "fill-outbox" ->
+                store.write(tx -> {
+                    RowActions.fill(scriptLine, this::queue, tx);
+                    return result.add("filled");
+                });
             case "levels", "hints" ->
                 store.read(view -> {
                     machine.hints(view, BEGIN_MILLIS, hint -> {

@@ -12,10 +12,13 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.machine.relocation.CopiedTables;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.model.queue.Deletion;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.sim.RelocationRows.Place;
 import io.sluice.node.state.Keys;
@@ -51,10 +54,20 @@ final class RelocationChecker {
     /** Queues whose deletion has begun. */
     final Set<ResourceId> deleted = new TreeSet<>();
 
+    /** Outputs for the topic that have not reached it yet, with the queues that it will deliver them to. */
+    final Map<Integer, ResourceId> subscribers = new HashMap<>();
+
     /** Messages that the topic has acknowledged and not delivered yet, with their queues. */
     private final Map<Integer, ResourceId> published = new TreeMap<>();
 
     private final Set<Integer> gone = new HashSet<>();
+
+    /** The outputs of the deletions that have succeeded, with their targets. */
+    private final Map<Integer, Output.Target> outputs = new HashMap<>();
+
+    /** The messages whose deletion has sent outputs. */
+    private final Set<Integer> inputs = new HashSet<>();
+
     private final Map<RequestId, Reply> firstReplies = new HashMap<>();
 
     /** For each two queues, the entry in which the last message that has arrived left the first. */
@@ -101,6 +114,7 @@ final class RelocationChecker {
                 when reply.equals(ALL_TAKEN) -> deliver.batch().items().forEach(item -> added.add(item.payload()));
                 case QueueCommand.Delete delete ->
                     delete.receipts().forEach(one -> deletes.add(new Keys.InResource(delete.queue(), one.sequence())));
+                case QueueCommand.DeleteAndSend delete -> expectOutputs(delete, (QueueReply.Settled) reply, deletes);
                 case QueueCommand.Purge _, TabletCommand.DropResource _ ->
                     cleared.add(command.addressee().orElseThrow());
                 default -> {}
@@ -110,6 +124,7 @@ final class RelocationChecker {
         follow(
                 tablet,
                 place -> !cleared.isEmpty() || deletes.contains(new Keys.InResource(place.to(), place.sequence())));
+        entry.items().forEach(item -> checkUnsent(item.command()));
         for (Bytes payload : added) {
             int number = RelocationRows.number(payload);
             boolean stored = places.containsKey(number) || !gone.add(number);
@@ -124,6 +139,68 @@ final class RelocationChecker {
                 checkPayloads(receive.queue(), leased, (QueueReply.Received) filled.get(i));
             }
         }
+    }
+
+    int outputCount() {
+        return outputs.size();
+    }
+
+    /** Each new output begins in the queue of its input, so that it is followed from this entry on. */
+    private void expectOutputs(
+            QueueCommand.DeleteAndSend command, QueueReply.Settled reply, Set<Keys.InResource> deletes) {
+        ResourceId queue = command.queue();
+        for (int i = 0; i < reply.receipts().size(); i++) {
+            Deletion deletion = command.deletions().get(i);
+            boolean isRetry = outputs.containsKey(
+                    RelocationRows.number(deletion.outputs().getFirst().payload()));
+            if (reply.receipts().get(i) instanceof Reply.Rejected || isRetry) {
+                continue;
+            }
+            long sequence = deletion.receipt().sequence();
+            Optional<Integer> input = messageAt(queue, sequence);
+            Rule.Q2_NO_INVENTION.holds(
+                    input.filter(inputs::add).isPresent() || abandoned.isPresent(),
+                    "a second deletion sends: ",
+                    deletion.receipt());
+            deletes.add(new Keys.InResource(queue, sequence));
+            for (Output output : deletion.outputs()) {
+                int number = RelocationRows.number(output.payload());
+                outputs.put(number, output.target());
+                places.put(number, new Place(number, queue, queue, 0));
+            }
+        }
+    }
+
+    private void checkUnsent(Command command) {
+        if (command instanceof QueueCommand.DeleteAndSend delete) {
+            delete.outputs()
+                    .map(output -> RelocationRows.number(output.payload()))
+                    .filter(number -> !outputs.containsKey(number))
+                    .forEach(number -> Rule.Q2_NO_INVENTION.holds(
+                            !places.containsKey(number) && !isInJournal(number), "sent without a deletion: ", number));
+            inputs.forEach(input -> Rule.Q2_NO_INVENTION.holds(
+                    !places.containsKey(input) || abandoned.isPresent(), "sent, and not deleted: ", input));
+        }
+    }
+
+    private Optional<Integer> messageAt(ResourceId queue, long sequence) {
+        return places.values().stream()
+                .filter(place -> !place.isOnItsWay() && place.to().equals(queue) && place.sequence() == sequence)
+                .map(Place::message)
+                .findAny();
+    }
+
+    private boolean isInJournal(int message) {
+        return tablets.values().stream().anyMatch(rows -> rows.published().contains(message));
+    }
+
+    private boolean hasEndedWithItsTarget(Place place) {
+        Output.Target target = outputs.get(place.message());
+        return target != null
+                && target.kind() == ResourceKind.QUEUE
+                && place.isOnItsWay()
+                && place.to().equals(target.resource())
+                && !isAlive(place.to());
     }
 
     /** Nobody is told that a living queue is missing, and no message returns from one. */
@@ -163,13 +240,7 @@ final class RelocationChecker {
 
     private void checkPayloads(ResourceId queue, QueueReply.Received leased, QueueReply.Received filled) {
         for (Receipt left : Sets.difference(Set.copyOf(leased.receipts()), Set.copyOf(filled.receipts()))) {
-            Rule.REPLAY.holds(
-                    places.values().stream()
-                            .noneMatch(place -> !place.isOnItsWay()
-                                    && place.to().equals(queue)
-                                    && place.sequence() == left.sequence()),
-                    "a receive is answered without ",
-                    left);
+            Rule.REPLAY.holds(messageAt(queue, left.sequence()).isEmpty(), "a receive is answered without ", left);
         }
     }
 
@@ -189,9 +260,12 @@ final class RelocationChecker {
                     .forEach(sent -> found(sent.place(), before.get(sent.place().message())));
         });
         before.forEach((message, place) -> {
-            if (!places.containsKey(message)) {
+            if (!places.containsKey(message) && subscribers.containsKey(message) && isInJournal(message)) {
+                published.put(message, subscribers.remove(message));
+            } else if (!places.containsKey(message)) {
                 boolean homeless = place.isOnItsWay() && !isAlive(place.from()) && !isAlive(place.to());
-                Rule.Q1_NO_ACKED_LOSS.holds(homeless || mayBeGone.test(place), "lost: ", place);
+                Rule.Q1_NO_ACKED_LOSS.holds(
+                        homeless || hasEndedWithItsTarget(place) || mayBeGone.test(place), "lost: ", place);
                 gone.add(message);
             }
         });

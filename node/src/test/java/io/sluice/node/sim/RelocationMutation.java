@@ -11,17 +11,22 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.machine.part.ReplyWindow;
 import io.sluice.node.machine.relocation.CopiedTables;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.RowChange;
+import io.sluice.node.model.queue.Deletion;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.tablet.CopyRow;
+import io.sluice.node.state.tablet.InboxRow;
 import io.sluice.node.state.tablet.RelocationRow;
 import io.sluice.node.state.tablet.RelocationTables;
+import io.sluice.node.state.tablet.TabletTables;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -29,7 +34,7 @@ import java.util.function.UnaryOperator;
 /** Deliberate mistakes of relocation: the traps of its design. */
 enum RelocationMutation implements Mistake {
     /** A topic is told that a queue which has left is missing. */
-    TAKES_RELOCATED_FOR_DELETED(Rule.T1_COMPLETENESS) {
+    TAKES_RELOCATED_FOR_DELETED(Rule.T1_COMPLETENESS, Rule.RELOCATION) {
         @Override
         public Reply reply(Reply reply, Command asked) {
             return asked instanceof TabletCommand.Deliver deliver
@@ -129,6 +134,60 @@ enum RelocationMutation implements Mistake {
             return without(command, change -> change.table() == TableId.INHERITED_REQUESTS.number());
         }
     },
+    /** A message is deleted, and only the first of its outputs is sent. */
+    LOSES_AN_OUTPUT(Rule.Q1_NO_ACKED_LOSS) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof QueueCommand.DeleteAndSend delete
+                    ? new QueueCommand.DeleteAndSend(
+                            delete.queue(),
+                            delete.deletions().stream()
+                                    .map(one -> Deletion.of(
+                                            one.receipt(), one.outputs().subList(0, 1)))
+                                    .toList(),
+                            delete.strict())
+                    : command;
+        }
+    },
+
+    /** A deletion that comes too late sends its outputs all the same. */
+    SENDS_WITHOUT_DELETING(Rule.Q2_NO_INVENTION) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            if (command instanceof QueueCommand.DeleteAndSend delete && CopiedTables.hasQueue(tx, delete.queue())) {
+                delete.deletions().stream()
+                        .filter(one -> tx.get(
+                                        QueueTables.MESSAGES,
+                                        new Keys.InResource(
+                                                delete.queue(), one.receipt().sequence()))
+                                .isEmpty())
+                        .flatMap(one -> one.outputs().stream())
+                        .forEach(output -> Outbox.add(
+                                tx,
+                                output.target().tablet(),
+                                new OutboxMessage.OfOutput(delete.queue(), "", output, 0)));
+            }
+            return command;
+        }
+    },
+
+    /** The target does not recognise a repeated batch of outputs. */
+    ACCEPTS_AN_OUTPUT_TWICE(Rule.Q2_NO_INVENTION) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            if (command instanceof TabletCommand.Accept accept
+                    && accept.messages().stream().allMatch(OutboxMessage.OfOutput.class::isInstance)) {
+                Keys.OfNumber from = new Keys.OfNumber(accept.from().value());
+                tx.get(TabletTables.INBOX, from)
+                        .filter(row ->
+                                row.next() == accept.first() + accept.messages().size()
+                                        && row.refused().isEmpty())
+                        .ifPresent(row -> tx.put(TabletTables.INBOX, from, new InboxRow(accept.first(), List.of())));
+            }
+            return command;
+        }
+    },
+
     /** A dead letter takes the shortest way, whatever is still on a longer one. */
     OVERTAKES(Rule.F2_FIRST_IN_ORDER) {
         @Override

@@ -12,6 +12,7 @@ import io.sluice.node.state.AllRows;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.View;
+import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.ScheduleTables;
 import io.sluice.node.state.tablet.InboxRow;
@@ -35,13 +36,15 @@ import java.util.regex.Pattern;
  * @param served those that answer queries
  * @param stored the messages and schedules of queues, in the order of their sequences
  * @param sent the messages in its outbox
+ * @param published the messages in the journal of its topic
  */
 record RelocationRows(
         Set<ResourceId> queues,
         Set<ResourceId> served,
         List<Place> stored,
         List<Sent> sent,
-        Map<Long, InboxRow> inbox) {
+        Map<Long, InboxRow> inbox,
+        Set<Integer> published) {
 
     private static final Pattern NUMBER = Pattern.compile("\"n\":(\\d+)");
     private static final int HEAD_BYTES = 40;
@@ -59,7 +62,12 @@ record RelocationRows(
 
     static RelocationRows of(RelocationTablet tablet) {
         var rows = new RelocationRows(
-                new TreeSet<>(), new TreeSet<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new TreeSet<>());
         tablet.read(rows::read);
         rows.queues.stream()
                 .filter(queue -> tablet.ask(new QueueQuery.ListTags(queue)) instanceof Reply.Tags)
@@ -79,20 +87,28 @@ record RelocationRows(
                 TabletTables.OUTBOX,
                 new Keys.InTablet(TabletId.CATALOG, 0),
                 new Keys.InTablet(new TabletId(Limits.TABLETS_MAX), 0),
-                (key, row) -> !(row.message() instanceof OutboxMessage.Message message)
+                (key, row) -> !(row.message() instanceof OutboxMessage.Routed message)
                         || sent.add(new Sent(
                                 key.tablet(),
-                                new Place(
-                                        number(message.snapshot().payload()),
-                                        message.from(),
-                                        message.to(),
-                                        key.number()))));
+                                new Place(number(payload(message)), message.from(), message.to(), key.number()))));
         view.scan(
                 TabletTables.INBOX,
                 new Keys.OfNumber(0),
                 new Keys.OfNumber(-1),
                 (key, row) -> inbox.put(key.value(), row) == null);
+        view.scan(
+                JournalTables.BATCHES,
+                new Keys.InLine(FIRST.resource(), 0, 0),
+                new Keys.InLine(END.resource(), 0, 0),
+                (key, row) -> published.add(number(row.records())));
         return true;
+    }
+
+    private static Bytes payload(OutboxMessage.Routed routed) {
+        return switch (routed) {
+            case OutboxMessage.Message message -> message.snapshot().payload();
+            case OutboxMessage.OfOutput sent -> sent.output().payload();
+        };
     }
 
     private boolean store(Bytes payload, ResourceId queue, long sequence) {

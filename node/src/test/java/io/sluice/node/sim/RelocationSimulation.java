@@ -71,7 +71,12 @@ final class RelocationSimulation {
     }
 
     /** @param struck absent if no relocation gave the opportunity */
-    record Result(Multiset<Step> steps, Multiset<Step> crashes, Optional<Disaster> struck, List<String> digests) {}
+    record Result(
+            Multiset<Step> steps,
+            Multiset<Step> crashes,
+            Optional<Disaster> struck,
+            List<String> digests,
+            int outputs) {}
 
     private final RelocationCluster cluster;
     private final RelocationChecker checker;
@@ -130,7 +135,8 @@ final class RelocationSimulation {
                 struck,
                 cluster.tablets.stream()
                         .map(tablet -> tablet.read(StateDigest::of))
-                        .toList());
+                        .toList(),
+                checker.outputCount());
     }
 
     /** No tablet crashes any more, so this also shows that the effects of a relocation wake all duties. */

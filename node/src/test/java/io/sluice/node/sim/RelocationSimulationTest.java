@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Queues that change tablets (ADR 0041); {@code -Dsim.relocations=N} runs so many seeds. */
+/** Queues that change tablets (ADR 0041), and their outputs (ADR 0042); {@code -Dsim.relocations=N} runs so many seeds. */
 @Tag("seeded")
 final class RelocationSimulationTest {
     private static final int SEEDS = 40;
@@ -26,14 +26,17 @@ final class RelocationSimulationTest {
         Multiset<Step> steps = EnumMultiset.create(Step.class);
         Multiset<Step> crashes = EnumMultiset.create(Step.class);
         Multiset<Disaster> disasters = EnumMultiset.create(Disaster.class);
+        int outputs = 0;
         for (long seed : Seeds.first("sim.relocations", SEEDS)) {
             Result result = run(seed, Machines::create);
             steps.addAll(result.steps());
+            outputs += result.outputs();
             crashes.addAll(result.crashes());
             result.struck().ifPresent(disasters::add);
         }
 
-        System.out.printf("simulated %s, crashes after %s, and %s%n", steps, crashes, disasters);
+        System.out.printf("simulated %s, crashes after %s, %s, and %d outputs%n", steps, crashes, disasters, outputs);
+        assertThat(outputs).isPositive();
         assertThat(crashes.elementSet())
                 .contains(Step.RECORD, Step.COPY, Step.CLOSE, Step.OFFER, Step.OPEN, Step.LEAVE, Step.END);
         if (Seeds.areAll()) {

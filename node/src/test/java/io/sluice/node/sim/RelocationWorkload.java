@@ -15,13 +15,19 @@ import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.Deletion;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.RetryPolicy;
+import io.sluice.node.model.queue.VisibilityPurpose;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
@@ -187,14 +193,74 @@ final class RelocationWorkload {
         return replied.thenAccept(reply -> {
             if (reply instanceof QueueReply.Received received && received.count() > 0 && random.percent(60)) {
                 cluster.tasks.after(random.below(250), () -> {
-                    if (random.percent(70)) {
-                        var unused = call(queue, new QueueCommand.Delete(queue.id(), received.receipts()));
+                    if (random.percent(75)) {
+                        settle(queue, received.receipts());
                     } else {
                         cluster.undo(address(queue), call.id(), receive, reply, true);
                     }
                 });
             }
         });
+    }
+
+    /** At times two consumers delete the same messages, each with its own outputs. */
+    private void settle(Queue queue, List<Receipt> receipts) {
+        int way = random.below(10);
+        List<Command> commands = switch (way) {
+            case 0 -> List.of(deleteAndSend(queue, receipts), deleteAndSend(queue, receipts));
+            case 1, 2, 3 -> List.of(deleteAndSend(queue, receipts));
+            case 4 ->
+                List.of(new QueueCommand.ChangeVisibility(
+                        queue.id(),
+                        QueueCommand.VisibilityChange.releasing(receipts),
+                        false,
+                        "",
+                        false,
+                        VisibilityPurpose.REJECT));
+            default -> List.of(new QueueCommand.Delete(queue.id(), receipts));
+        };
+        for (Command command : commands) {
+            var unused = call(queue, command);
+        }
+    }
+
+    private Command deleteAndSend(Queue queue, List<Receipt> receipts) {
+        return new QueueCommand.DeleteAndSend(
+                queue.id(),
+                receipts.stream()
+                        .map(receipt -> Deletion.of(
+                                receipt,
+                                Stream.generate(() -> output(queue))
+                                        .limit(1L + random.below(2))
+                                        .toList()))
+                        .toList(),
+                false);
+    }
+
+    /** For another queue, directly or through the topic, or for a deleted one. */
+    private Output output(Queue from) {
+        Queue to = random.percent(10)
+                ? missing
+                : random.one(
+                        sources().stream().filter(queue -> !queue.equals(from)).toList());
+        boolean throughTopic = !to.equals(missing) && random.percent(30);
+        byte[] body = RelocationRows.body(++numbers, to.name().name(), 0);
+        String group = fifo ? "g0" : "";
+        String id = fifo ? "d" + numbers : "";
+        if (throughTopic) {
+            checker.subscribers.put(numbers, to.id());
+        }
+        Output.Target target = throughTopic
+                ? Output.Target.of(topic.resource(), topic.tablet(), name(ResourceKind.TOPIC, "t"))
+                : Output.Target.of(to.id(), address(to), to.name());
+        return new Output(
+                target,
+                Payloads.encode(body, new byte[0], List.of(), "", "", group, id),
+                group,
+                id,
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                Limits.PRIORITY_DEFAULT);
     }
 
     private CompletableFuture<?> administer() {
@@ -273,6 +339,9 @@ final class RelocationWorkload {
         ResourceName name = name(ResourceKind.QUEUE, queue);
         SortedMap<String, String> attributes = new TreeMap<>(fifo ? Map.of("FifoQueue", "true") : Map.of());
         attributes.put("TraceRetentionPeriod", "60");
+        if (queue.equals("dead")) {
+            attributes.put("RetryPolicy", new RetryPolicy(1, 2).text());
+        }
         Placed placed =
                 cluster.create(name, id -> new QueueCommand.Create(id, name.name(), attributes, new TreeMap<>()));
         return new Queue(name, placed.resource(), new ArrayList<>(List.of(placed.tablet())));
