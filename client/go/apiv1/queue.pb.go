@@ -38,9 +38,11 @@ type Message struct {
 	// The requested user attributes, never sluice.idempotencyKey.
 	MessageAttributes map[string]*MessageAttributeValue `protobuf:"bytes,7,rep,name=message_attributes,json=messageAttributes,proto3" json:"message_attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Extension: how the message became a dead letter; absent when it is not one.
-	DeadLetter    *DeadLetterStory `protobuf:"bytes,90,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	DeadLetter *DeadLetterStory `protobuf:"bytes,90,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
+	// Extension: the id that it had before its first move or redrive; empty when it was never moved.
+	FirstMessageId string `protobuf:"bytes,91,opt,name=first_message_id,json=firstMessageId,proto3" json:"first_message_id,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Message) Reset() {
@@ -127,6 +129,13 @@ func (x *Message) GetDeadLetter() *DeadLetterStory {
 		return x.DeadLetter
 	}
 	return nil
+}
+
+func (x *Message) GetFirstMessageId() string {
+	if x != nil {
+		return x.FirstMessageId
+	}
+	return ""
 }
 
 // Sends a message.
@@ -495,9 +504,8 @@ func (x *SendMessageBatchRequestEntry) GetPriority() int32 {
 type SendMessageBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
-	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 1 to 100 entries.
-	Entries []*SendMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
+	QueueUrl string                          `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
+	Entries  []*SendMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Extension: in a FIFO queue a failed entry also fails later ones of its message group.
@@ -566,15 +574,14 @@ func (x *SendMessageBatchRequest) GetStopGroupAtFailure() bool {
 
 // A message that was sent. Fields other than `id` are those of SendMessageResponse.
 type SendMessageBatchResultEntry struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Id of the entry.
-	Id                           string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	MessageId                    string `protobuf:"bytes,2,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
-	Md5OfMessageBody             string `protobuf:"bytes,3,opt,name=md5_of_message_body,json=md5OfMessageBody,proto3" json:"md5_of_message_body,omitempty"`
-	Md5OfMessageAttributes       string `protobuf:"bytes,4,opt,name=md5_of_message_attributes,json=md5OfMessageAttributes,proto3" json:"md5_of_message_attributes,omitempty"`
-	Md5OfMessageSystemAttributes string `protobuf:"bytes,5,opt,name=md5_of_message_system_attributes,json=md5OfMessageSystemAttributes,proto3" json:"md5_of_message_system_attributes,omitempty"`
-	SequenceNumber               string `protobuf:"bytes,6,opt,name=sequence_number,json=sequenceNumber,proto3" json:"sequence_number,omitempty"`
-	Replayed                     bool   `protobuf:"varint,90,opt,name=replayed,proto3" json:"replayed,omitempty"`
+	state                        protoimpl.MessageState `protogen:"open.v1"`
+	Id                           string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	MessageId                    string                 `protobuf:"bytes,2,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
+	Md5OfMessageBody             string                 `protobuf:"bytes,3,opt,name=md5_of_message_body,json=md5OfMessageBody,proto3" json:"md5_of_message_body,omitempty"`
+	Md5OfMessageAttributes       string                 `protobuf:"bytes,4,opt,name=md5_of_message_attributes,json=md5OfMessageAttributes,proto3" json:"md5_of_message_attributes,omitempty"`
+	Md5OfMessageSystemAttributes string                 `protobuf:"bytes,5,opt,name=md5_of_message_system_attributes,json=md5OfMessageSystemAttributes,proto3" json:"md5_of_message_system_attributes,omitempty"`
+	SequenceNumber               string                 `protobuf:"bytes,6,opt,name=sequence_number,json=sequenceNumber,proto3" json:"sequence_number,omitempty"`
+	Replayed                     bool                   `protobuf:"varint,90,opt,name=replayed,proto3" json:"replayed,omitempty"`
 	unknownFields                protoimpl.UnknownFields
 	sizeCache                    protoimpl.SizeCache
 }
@@ -660,11 +667,9 @@ func (x *SendMessageBatchResultEntry) GetReplayed() bool {
 
 // Results of the entries.
 type SendMessageBatchResponse struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Entries that succeeded.
+	state      protoimpl.MessageState         `protogen:"open.v1"`
 	Successful []*SendMessageBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
-	// Entries that failed.
-	Failed []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	Failed     []*BatchResultErrorEntry       `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
 	// Extension: how many entries a batch may have.
 	MaxEntries    int32 `protobuf:"varint,90,opt,name=max_entries,json=maxEntries,proto3" json:"max_entries,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -851,9 +856,8 @@ func (x *ReceiveMessageRequest) GetConsumerName() string {
 
 // The received messages, possibly none.
 type ReceiveMessageResponse struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Up to max_number_of_messages.
-	Messages []*Message `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Messages []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
 	// Extension: why available messages were held back; empty when none were. ConsumeWithheld.reason lists the values.
 	Withheld      string `protobuf:"bytes,70,opt,name=withheld,proto3" json:"withheld,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -908,8 +912,7 @@ func (x *ReceiveMessageResponse) GetWithheld() string {
 type DeleteMessageRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
-	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// From the received message.
+	QueueUrl      string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
 	ReceiptHandle string `protobuf:"bytes,2,opt,name=receipt_handle,json=receiptHandle,proto3" json:"receipt_handle,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -1009,8 +1012,7 @@ func (*DeleteMessageResponse) Descriptor() ([]byte, []int) {
 type DeleteMessageBatchRequestEntry struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// See SendMessageBatchRequestEntry.id.
-	Id string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	// From the received message.
+	Id            string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	ReceiptHandle string `protobuf:"bytes,2,opt,name=receipt_handle,json=receiptHandle,proto3" json:"receipt_handle,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1064,9 +1066,8 @@ func (x *DeleteMessageBatchRequestEntry) GetReceiptHandle() string {
 type DeleteMessageBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
-	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 1 to 100 entries.
-	Entries []*DeleteMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
+	QueueUrl string                            `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
+	Entries  []*DeleteMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1126,9 +1127,8 @@ func (x *DeleteMessageBatchRequest) GetRequestId() string {
 
 // A message that was deleted.
 type DeleteMessageBatchResultEntry struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Id of the entry.
-	Id            string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1172,11 +1172,9 @@ func (x *DeleteMessageBatchResultEntry) GetId() string {
 
 // Results of the entries.
 type DeleteMessageBatchResponse struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Entries that succeeded.
-	Successful []*DeleteMessageBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
-	// Entries that failed.
-	Failed        []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	state         protoimpl.MessageState           `protogen:"open.v1"`
+	Successful    []*DeleteMessageBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
+	Failed        []*BatchResultErrorEntry         `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1229,15 +1227,16 @@ func (x *DeleteMessageBatchResponse) GetFailed() []*BatchResultErrorEntry {
 type ChangeMessageVisibilityRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
-	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// From the received message.
+	QueueUrl      string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
 	ReceiptHandle string `protobuf:"bytes,2,opt,name=receipt_handle,json=receiptHandle,proto3" json:"receipt_handle,omitempty"`
 	// 0 to 43200 seconds from now.
 	VisibilityTimeout *int32 `protobuf:"varint,3,opt,name=visibility_timeout,json=visibilityTimeout,proto3,oneof" json:"visibility_timeout,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Extension: what went wrong, shown in traces and dead letters; up to 256 characters.
-	Reason        string `protobuf:"bytes,90,opt,name=reason,proto3" json:"reason,omitempty"`
+	Reason string `protobuf:"bytes,90,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Extension: see ConsumeRelease.reject.
+	Reject        bool `protobuf:"varint,91,opt,name=reject,proto3" json:"reject,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1307,6 +1306,13 @@ func (x *ChangeMessageVisibilityRequest) GetReason() string {
 	return ""
 }
 
+func (x *ChangeMessageVisibilityRequest) GetReject() bool {
+	if x != nil {
+		return x.Reject
+	}
+	return false
+}
+
 // The visibility timeout is changed.
 type ChangeMessageVisibilityResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1348,8 +1354,7 @@ func (*ChangeMessageVisibilityResponse) Descriptor() ([]byte, []int) {
 type ChangeMessageVisibilityBatchRequestEntry struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// See SendMessageBatchRequestEntry.id.
-	Id string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	// From the received message.
+	Id            string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	ReceiptHandle string `protobuf:"bytes,2,opt,name=receipt_handle,json=receiptHandle,proto3" json:"receipt_handle,omitempty"`
 	// 0 to 43200 seconds from now.
 	VisibilityTimeout *int32 `protobuf:"varint,3,opt,name=visibility_timeout,json=visibilityTimeout,proto3,oneof" json:"visibility_timeout,omitempty"`
@@ -1412,9 +1417,8 @@ func (x *ChangeMessageVisibilityBatchRequestEntry) GetVisibilityTimeout() int32 
 type ChangeMessageVisibilityBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
-	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 1 to 100 entries.
-	Entries []*ChangeMessageVisibilityBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
+	QueueUrl string                                      `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
+	Entries  []*ChangeMessageVisibilityBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Extension: reason for all entries, see ChangeMessageVisibilityRequest.reason.
@@ -1483,9 +1487,8 @@ func (x *ChangeMessageVisibilityBatchRequest) GetReason() string {
 
 // A message whose visibility timeout was changed.
 type ChangeMessageVisibilityBatchResultEntry struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Id of the entry.
-	Id            string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1529,11 +1532,9 @@ func (x *ChangeMessageVisibilityBatchResultEntry) GetId() string {
 
 // Results of the entries.
 type ChangeMessageVisibilityBatchResponse struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Entries that succeeded.
-	Successful []*ChangeMessageVisibilityBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
-	// Entries that failed.
-	Failed        []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	state         protoimpl.MessageState                     `protogen:"open.v1"`
+	Successful    []*ChangeMessageVisibilityBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
+	Failed        []*BatchResultErrorEntry                   `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1677,8 +1678,6 @@ func (*PurgeQueueResponse) Descriptor() ([]byte, []int) {
 // A request on a consumer stream.
 type ConsumeRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Exactly one is set.
-	//
 	// Types that are valid to be assigned to Step:
 	//
 	//	*ConsumeRequest_Start
@@ -1688,6 +1687,7 @@ type ConsumeRequest struct {
 	//	*ConsumeRequest_Release
 	//	*ConsumeRequest_Heartbeat
 	//	*ConsumeRequest_Finish
+	//	*ConsumeRequest_DeleteAndSend
 	Step          isConsumeRequest_Step `protobuf_oneof:"step"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1793,6 +1793,15 @@ func (x *ConsumeRequest) GetFinish() *ConsumeFinish {
 	return nil
 }
 
+func (x *ConsumeRequest) GetDeleteAndSend() *ConsumeDeleteAndSend {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_DeleteAndSend); ok {
+			return x.DeleteAndSend
+		}
+	}
+	return nil
+}
+
 type isConsumeRequest_Step interface {
 	isConsumeRequest_Step()
 }
@@ -1832,6 +1841,11 @@ type ConsumeRequest_Finish struct {
 	Finish *ConsumeFinish `protobuf:"bytes,81,opt,name=finish,proto3,oneof"`
 }
 
+type ConsumeRequest_DeleteAndSend struct {
+	// Deletes processed messages and sends their outputs.
+	DeleteAndSend *ConsumeDeleteAndSend `protobuf:"bytes,82,opt,name=delete_and_send,json=deleteAndSend,proto3,oneof"`
+}
+
 func (*ConsumeRequest_Start) isConsumeRequest_Step() {}
 
 func (*ConsumeRequest_Credit) isConsumeRequest_Step() {}
@@ -1845,6 +1859,8 @@ func (*ConsumeRequest_Release) isConsumeRequest_Step() {}
 func (*ConsumeRequest_Heartbeat) isConsumeRequest_Step() {}
 
 func (*ConsumeRequest_Finish) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_DeleteAndSend) isConsumeRequest_Step() {}
 
 // Opens a consumer stream.
 type ConsumeStart struct {
@@ -2169,7 +2185,11 @@ type ConsumeRelease struct {
 	// What went wrong, shown in traces and dead letters; up to 256 characters.
 	Reason string `protobuf:"bytes,80,opt,name=reason,proto3" json:"reason,omitempty"`
 	// No handler has seen these messages, so their receive does not count; see queue_consume.proto.
-	Unseen        bool `protobuf:"varint,81,opt,name=unseen,proto3" json:"unseen,omitempty"`
+	Unseen bool `protobuf:"varint,81,opt,name=unseen,proto3" json:"unseen,omitempty"`
+	// The messages become dead letters at once. Without a dead-letter queue this is like `default_delay`.
+	Reject bool `protobuf:"varint,82,opt,name=reject,proto3" json:"reject,omitempty"`
+	// `visibility_timeout` is only the worker's default, which the queue's RetryPolicy replaces.
+	DefaultDelay  bool `protobuf:"varint,83,opt,name=default_delay,json=defaultDelay,proto3" json:"default_delay,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2239,11 +2259,23 @@ func (x *ConsumeRelease) GetUnseen() bool {
 	return false
 }
 
+func (x *ConsumeRelease) GetReject() bool {
+	if x != nil {
+		return x.Reject
+	}
+	return false
+}
+
+func (x *ConsumeRelease) GetDefaultDelay() bool {
+	if x != nil {
+		return x.DefaultDelay
+	}
+	return false
+}
+
 // A response on a consumer stream.
 type ConsumeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Exactly one is set.
-	//
 	// Types that are valid to be assigned to Step:
 	//
 	//	*ConsumeResponse_Started
@@ -2443,9 +2475,8 @@ func (x *ConsumeStarted) GetReturnsUnseen() bool {
 
 // Leases that expired while the cluster was unavailable or after 12 hours, or whose messages others deleted.
 type ConsumeLeaseLost struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// One or more receipt handles.
-	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	ReceiptHandles []string               `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -2489,9 +2520,8 @@ func (x *ConsumeLeaseLost) GetReceiptHandles() []string {
 
 // Delivered messages.
 type ConsumeMessages struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// One or more messages.
-	Messages []*Message `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Messages []*Message             `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
 	// In a session, one number per message, in the same order; see queue_consume.proto.
 	FencingNumbers []int64 `protobuf:"varint,80,rep,packed,name=fencing_numbers,json=fencingNumbers,proto3" json:"fencing_numbers,omitempty"`
 	unknownFields  protoimpl.UnknownFields
@@ -2610,7 +2640,7 @@ var File_sluice_api_v1_queue_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\n" +
-	"\x19sluice/api/v1/queue.proto\x12\rsluice.api.v1\x1a sluice/api/v1/queue_browse.proto\x1a!sluice/api/v1/queue_consume.proto\x1a sluice/api/v1/queue_deaths.proto\x1a\"sluice/api/v1/queue_delivery.proto\x1a sluice/api/v1/queue_groups.proto\x1a sluice/api/v1/queue_labels.proto\x1a#sluice/api/v1/queue_lifecycle.proto\x1a\"sluice/api/v1/queue_messages.proto\x1a\x1fsluice/api/v1/queue_moves.proto\x1a#sluice/api/v1/queue_schedules.proto\x1a sluice/api/v1/queue_traces.proto\"\xd0\x04\n" +
+	"\x19sluice/api/v1/queue.proto\x12\rsluice.api.v1\x1a sluice/api/v1/queue_browse.proto\x1a!sluice/api/v1/queue_consume.proto\x1a sluice/api/v1/queue_deaths.proto\x1a\"sluice/api/v1/queue_delivery.proto\x1a sluice/api/v1/queue_groups.proto\x1a sluice/api/v1/queue_labels.proto\x1a#sluice/api/v1/queue_lifecycle.proto\x1a\"sluice/api/v1/queue_messages.proto\x1a\x1fsluice/api/v1/queue_moves.proto\x1a!sluice/api/v1/queue_outputs.proto\x1a#sluice/api/v1/queue_schedules.proto\x1a$sluice/api/v1/queue_selections.proto\x1a sluice/api/v1/queue_traces.proto\"\xfa\x04\n" +
 	"\aMessage\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12%\n" +
@@ -2623,7 +2653,8 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\x19md5_of_message_attributes\x18\x06 \x01(\tR\x16md5OfMessageAttributes\x12\\\n" +
 	"\x12message_attributes\x18\a \x03(\v2-.sluice.api.v1.Message.MessageAttributesEntryR\x11messageAttributes\x12?\n" +
 	"\vdead_letter\x18Z \x01(\v2\x1e.sluice.api.v1.DeadLetterStoryR\n" +
-	"deadLetter\x1a=\n" +
+	"deadLetter\x12(\n" +
+	"\x10first_message_id\x18[ \x01(\tR\x0efirstMessageId\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aj\n" +
@@ -2744,14 +2775,15 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\n" +
 	"successful\x18\x01 \x03(\v2,.sluice.api.v1.DeleteMessageBatchResultEntryR\n" +
 	"successful\x12<\n" +
-	"\x06failed\x18\x02 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed\"\xe6\x01\n" +
+	"\x06failed\x18\x02 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed\"\xfe\x01\n" +
 	"\x1eChangeMessageVisibilityRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12%\n" +
 	"\x0ereceipt_handle\x18\x02 \x01(\tR\rreceiptHandle\x122\n" +
 	"\x12visibility_timeout\x18\x03 \x01(\x05H\x00R\x11visibilityTimeout\x88\x01\x01\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x04 \x01(\tR\trequestId\x12\x16\n" +
-	"\x06reason\x18Z \x01(\tR\x06reasonB\x15\n" +
+	"\x06reason\x18Z \x01(\tR\x06reason\x12\x16\n" +
+	"\x06reject\x18[ \x01(\bR\x06rejectB\x15\n" +
 	"\x13_visibility_timeout\"!\n" +
 	"\x1fChangeMessageVisibilityResponse\"\xac\x01\n" +
 	"(ChangeMessageVisibilityBatchRequestEntry\x12\x0e\n" +
@@ -2776,7 +2808,7 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x02 \x01(\tR\trequestId\"\x14\n" +
-	"\x12PurgeQueueResponse\"\xb8\x03\n" +
+	"\x12PurgeQueueResponse\"\x87\x04\n" +
 	"\x0eConsumeRequest\x123\n" +
 	"\x05start\x18\x01 \x01(\v2\x1b.sluice.api.v1.ConsumeStartH\x00R\x05start\x126\n" +
 	"\x06credit\x18\x02 \x01(\v2\x1c.sluice.api.v1.ConsumeCreditH\x00R\x06credit\x12E\n" +
@@ -2784,7 +2816,8 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\x06extend\x18\x04 \x01(\v2\x1c.sluice.api.v1.ConsumeExtendH\x00R\x06extend\x129\n" +
 	"\arelease\x18\x05 \x01(\v2\x1d.sluice.api.v1.ConsumeReleaseH\x00R\arelease\x12?\n" +
 	"\theartbeat\x18P \x01(\v2\x1f.sluice.api.v1.ConsumeHeartbeatH\x00R\theartbeat\x126\n" +
-	"\x06finish\x18Q \x01(\v2\x1c.sluice.api.v1.ConsumeFinishH\x00R\x06finishB\x06\n" +
+	"\x06finish\x18Q \x01(\v2\x1c.sluice.api.v1.ConsumeFinishH\x00R\x06finish\x12M\n" +
+	"\x0fdelete_and_send\x18R \x01(\v2#.sluice.api.v1.ConsumeDeleteAndSendH\x00R\rdeleteAndSendB\x06\n" +
 	"\x04step\"\xfe\x02\n" +
 	"\fConsumeStart\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x122\n" +
@@ -2806,13 +2839,15 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\rConsumeExtend\x12'\n" +
 	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12-\n" +
 	"\x12visibility_timeout\x18\x02 \x01(\x05R\x11visibilityTimeout\x12\x10\n" +
-	"\x03tag\x18\x03 \x01(\x03R\x03tag\"\xaa\x01\n" +
+	"\x03tag\x18\x03 \x01(\x03R\x03tag\"\xe7\x01\n" +
 	"\x0eConsumeRelease\x12'\n" +
 	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12-\n" +
 	"\x12visibility_timeout\x18\x02 \x01(\x05R\x11visibilityTimeout\x12\x10\n" +
 	"\x03tag\x18\x03 \x01(\x03R\x03tag\x12\x16\n" +
 	"\x06reason\x18P \x01(\tR\x06reason\x12\x16\n" +
-	"\x06unseen\x18Q \x01(\bR\x06unseen\"\xcd\x02\n" +
+	"\x06unseen\x18Q \x01(\bR\x06unseen\x12\x16\n" +
+	"\x06reject\x18R \x01(\bR\x06reject\x12#\n" +
+	"\rdefault_delay\x18S \x01(\bR\fdefaultDelay\"\xcd\x02\n" +
 	"\x0fConsumeResponse\x129\n" +
 	"\astarted\x18\x01 \x01(\v2\x1d.sluice.api.v1.ConsumeStartedH\x00R\astarted\x12<\n" +
 	"\bmessages\x18\x02 \x01(\v2\x1e.sluice.api.v1.ConsumeMessagesH\x00R\bmessages\x129\n" +
@@ -2833,7 +2868,7 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\x0eConsumeOutcome\x12\x10\n" +
 	"\x03tag\x18\x01 \x01(\x03R\x03tag\x12\x1c\n" +
 	"\tsucceeded\x18\x02 \x01(\x05R\tsucceeded\x12<\n" +
-	"\x06failed\x18\x03 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed2\x9c!\n" +
+	"\x06failed\x18\x03 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed2\x9e$\n" +
 	"\fQueueService\x12T\n" +
 	"\vCreateQueue\x12!.sluice.api.v1.CreateQueueRequest\x1a\".sluice.api.v1.CreateQueueResponse\x12T\n" +
 	"\vDeleteQueue\x12!.sluice.api.v1.DeleteQueueRequest\x1a\".sluice.api.v1.DeleteQueueResponse\x12T\n" +
@@ -2860,7 +2895,11 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\x1aListDeadLetterSourceQueues\x120.sluice.api.v1.ListDeadLetterSourceQueuesRequest\x1a1.sluice.api.v1.ListDeadLetterSourceQueuesResponse\x12o\n" +
 	"\x14StartMessageMoveTask\x12*.sluice.api.v1.StartMessageMoveTaskRequest\x1a+.sluice.api.v1.StartMessageMoveTaskResponse\x12o\n" +
 	"\x14ListMessageMoveTasks\x12*.sluice.api.v1.ListMessageMoveTasksRequest\x1a+.sluice.api.v1.ListMessageMoveTasksResponse\x12r\n" +
-	"\x15CancelMessageMoveTask\x12+.sluice.api.v1.CancelMessageMoveTaskRequest\x1a,.sluice.api.v1.CancelMessageMoveTaskResponse\x12o\n" +
+	"\x15CancelMessageMoveTask\x12+.sluice.api.v1.CancelMessageMoveTaskRequest\x1a,.sluice.api.v1.CancelMessageMoveTaskResponse\x12Z\n" +
+	"\rDeleteAndSend\x12#.sluice.api.v1.DeleteAndSendRequest\x1a$.sluice.api.v1.DeleteAndSendResponse\x12i\n" +
+	"\x12DeleteAndSendBatch\x12(.sluice.api.v1.DeleteAndSendBatchRequest\x1a).sluice.api.v1.DeleteAndSendBatchResponse\x12W\n" +
+	"\fMoveMessages\x12\".sluice.api.v1.MoveMessagesRequest\x1a#.sluice.api.v1.MoveMessagesResponse\x12`\n" +
+	"\x0fDiscardMessages\x12%.sluice.api.v1.DiscardMessagesRequest\x1a&.sluice.api.v1.DiscardMessagesResponse\x12o\n" +
 	"\x14ListDeadLetterGroups\x12*.sluice.api.v1.ListDeadLetterGroupsRequest\x1a+.sluice.api.v1.ListDeadLetterGroupsResponse\x12i\n" +
 	"\x12RedriveDeadLetters\x12(.sluice.api.v1.RedriveDeadLettersRequest\x1a).sluice.api.v1.RedriveDeadLettersResponse\x12T\n" +
 	"\vUndoRedrive\x12!.sluice.api.v1.UndoRedriveRequest\x1a\".sluice.api.v1.UndoRedriveResponse\x12`\n" +
@@ -2883,7 +2922,7 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\aConsume\x12\x1d.sluice.api.v1.ConsumeRequest\x1a\x1e.sluice.api.v1.ConsumeResponse(\x010\x01B8\n" +
 	"\x10io.sluice.api.v1B\n" +
 	"QueueProtoP\x01Z\x16sluice.io/sluice/apiv1P\x00P\x01P\x02P\x03P\x04P\x05P\x06P\aP\bP\tP\n" +
-	"b\x06proto3"
+	"P\vP\fb\x06proto3"
 
 var (
 	file_sluice_api_v1_queue_proto_rawDescOnce sync.Once
@@ -2943,76 +2982,85 @@ var file_sluice_api_v1_queue_proto_goTypes = []any{
 	(*DeadLetterStory)(nil),                          // 41: sluice.api.v1.DeadLetterStory
 	(*BatchResultErrorEntry)(nil),                    // 42: sluice.api.v1.BatchResultErrorEntry
 	(*ConsumeFinish)(nil),                            // 43: sluice.api.v1.ConsumeFinish
-	(*ConsumeWithheld)(nil),                          // 44: sluice.api.v1.ConsumeWithheld
-	(*MessageAttributeValue)(nil),                    // 45: sluice.api.v1.MessageAttributeValue
-	(*CreateQueueRequest)(nil),                       // 46: sluice.api.v1.CreateQueueRequest
-	(*DeleteQueueRequest)(nil),                       // 47: sluice.api.v1.DeleteQueueRequest
-	(*GetQueueUrlRequest)(nil),                       // 48: sluice.api.v1.GetQueueUrlRequest
-	(*ListQueuesRequest)(nil),                        // 49: sluice.api.v1.ListQueuesRequest
-	(*GetQueueAttributesRequest)(nil),                // 50: sluice.api.v1.GetQueueAttributesRequest
-	(*SetQueueAttributesRequest)(nil),                // 51: sluice.api.v1.SetQueueAttributesRequest
-	(*TagQueueRequest)(nil),                          // 52: sluice.api.v1.TagQueueRequest
-	(*UntagQueueRequest)(nil),                        // 53: sluice.api.v1.UntagQueueRequest
-	(*ListQueueTagsRequest)(nil),                     // 54: sluice.api.v1.ListQueueTagsRequest
-	(*AddPermissionRequest)(nil),                     // 55: sluice.api.v1.AddPermissionRequest
-	(*RemovePermissionRequest)(nil),                  // 56: sluice.api.v1.RemovePermissionRequest
-	(*ListDeadLetterSourceQueuesRequest)(nil),        // 57: sluice.api.v1.ListDeadLetterSourceQueuesRequest
-	(*StartMessageMoveTaskRequest)(nil),              // 58: sluice.api.v1.StartMessageMoveTaskRequest
-	(*ListMessageMoveTasksRequest)(nil),              // 59: sluice.api.v1.ListMessageMoveTasksRequest
-	(*CancelMessageMoveTaskRequest)(nil),             // 60: sluice.api.v1.CancelMessageMoveTaskRequest
-	(*ListDeadLetterGroupsRequest)(nil),              // 61: sluice.api.v1.ListDeadLetterGroupsRequest
-	(*RedriveDeadLettersRequest)(nil),                // 62: sluice.api.v1.RedriveDeadLettersRequest
-	(*UndoRedriveRequest)(nil),                       // 63: sluice.api.v1.UndoRedriveRequest
-	(*ScheduleMessageRequest)(nil),                   // 64: sluice.api.v1.ScheduleMessageRequest
-	(*CancelScheduleRequest)(nil),                    // 65: sluice.api.v1.CancelScheduleRequest
-	(*RescheduleMessageRequest)(nil),                 // 66: sluice.api.v1.RescheduleMessageRequest
-	(*GetScheduleRequest)(nil),                       // 67: sluice.api.v1.GetScheduleRequest
-	(*ListSchedulesRequest)(nil),                     // 68: sluice.api.v1.ListSchedulesRequest
-	(*TraceMessageRequest)(nil),                      // 69: sluice.api.v1.TraceMessageRequest
-	(*BrowseMessagesRequest)(nil),                    // 70: sluice.api.v1.BrowseMessagesRequest
-	(*SearchMessagesRequest)(nil),                    // 71: sluice.api.v1.SearchMessagesRequest
-	(*SetGroupPolicyRequest)(nil),                    // 72: sluice.api.v1.SetGroupPolicyRequest
-	(*ListMessageGroupsRequest)(nil),                 // 73: sluice.api.v1.ListMessageGroupsRequest
-	(*SkipMessageGroupHeadRequest)(nil),              // 74: sluice.api.v1.SkipMessageGroupHeadRequest
-	(*ParkMessageGroupRequest)(nil),                  // 75: sluice.api.v1.ParkMessageGroupRequest
-	(*ResumeMessageGroupRequest)(nil),                // 76: sluice.api.v1.ResumeMessageGroupRequest
-	(*ReleaseMessageGroupRequest)(nil),               // 77: sluice.api.v1.ReleaseMessageGroupRequest
-	(*SetDeliveryRequest)(nil),                       // 78: sluice.api.v1.SetDeliveryRequest
-	(*GetDeliveryRequest)(nil),                       // 79: sluice.api.v1.GetDeliveryRequest
-	(*CreateQueueResponse)(nil),                      // 80: sluice.api.v1.CreateQueueResponse
-	(*DeleteQueueResponse)(nil),                      // 81: sluice.api.v1.DeleteQueueResponse
-	(*GetQueueUrlResponse)(nil),                      // 82: sluice.api.v1.GetQueueUrlResponse
-	(*ListQueuesResponse)(nil),                       // 83: sluice.api.v1.ListQueuesResponse
-	(*GetQueueAttributesResponse)(nil),               // 84: sluice.api.v1.GetQueueAttributesResponse
-	(*SetQueueAttributesResponse)(nil),               // 85: sluice.api.v1.SetQueueAttributesResponse
-	(*TagQueueResponse)(nil),                         // 86: sluice.api.v1.TagQueueResponse
-	(*UntagQueueResponse)(nil),                       // 87: sluice.api.v1.UntagQueueResponse
-	(*ListQueueTagsResponse)(nil),                    // 88: sluice.api.v1.ListQueueTagsResponse
-	(*AddPermissionResponse)(nil),                    // 89: sluice.api.v1.AddPermissionResponse
-	(*RemovePermissionResponse)(nil),                 // 90: sluice.api.v1.RemovePermissionResponse
-	(*ListDeadLetterSourceQueuesResponse)(nil),       // 91: sluice.api.v1.ListDeadLetterSourceQueuesResponse
-	(*StartMessageMoveTaskResponse)(nil),             // 92: sluice.api.v1.StartMessageMoveTaskResponse
-	(*ListMessageMoveTasksResponse)(nil),             // 93: sluice.api.v1.ListMessageMoveTasksResponse
-	(*CancelMessageMoveTaskResponse)(nil),            // 94: sluice.api.v1.CancelMessageMoveTaskResponse
-	(*ListDeadLetterGroupsResponse)(nil),             // 95: sluice.api.v1.ListDeadLetterGroupsResponse
-	(*RedriveDeadLettersResponse)(nil),               // 96: sluice.api.v1.RedriveDeadLettersResponse
-	(*UndoRedriveResponse)(nil),                      // 97: sluice.api.v1.UndoRedriveResponse
-	(*ScheduleMessageResponse)(nil),                  // 98: sluice.api.v1.ScheduleMessageResponse
-	(*CancelScheduleResponse)(nil),                   // 99: sluice.api.v1.CancelScheduleResponse
-	(*RescheduleMessageResponse)(nil),                // 100: sluice.api.v1.RescheduleMessageResponse
-	(*GetScheduleResponse)(nil),                      // 101: sluice.api.v1.GetScheduleResponse
-	(*ListSchedulesResponse)(nil),                    // 102: sluice.api.v1.ListSchedulesResponse
-	(*TraceMessageResponse)(nil),                     // 103: sluice.api.v1.TraceMessageResponse
-	(*BrowseMessagesResponse)(nil),                   // 104: sluice.api.v1.BrowseMessagesResponse
-	(*SearchMessagesResponse)(nil),                   // 105: sluice.api.v1.SearchMessagesResponse
-	(*SetGroupPolicyResponse)(nil),                   // 106: sluice.api.v1.SetGroupPolicyResponse
-	(*ListMessageGroupsResponse)(nil),                // 107: sluice.api.v1.ListMessageGroupsResponse
-	(*SkipMessageGroupHeadResponse)(nil),             // 108: sluice.api.v1.SkipMessageGroupHeadResponse
-	(*ParkMessageGroupResponse)(nil),                 // 109: sluice.api.v1.ParkMessageGroupResponse
-	(*ResumeMessageGroupResponse)(nil),               // 110: sluice.api.v1.ResumeMessageGroupResponse
-	(*ReleaseMessageGroupResponse)(nil),              // 111: sluice.api.v1.ReleaseMessageGroupResponse
-	(*SetDeliveryResponse)(nil),                      // 112: sluice.api.v1.SetDeliveryResponse
-	(*GetDeliveryResponse)(nil),                      // 113: sluice.api.v1.GetDeliveryResponse
+	(*ConsumeDeleteAndSend)(nil),                     // 44: sluice.api.v1.ConsumeDeleteAndSend
+	(*ConsumeWithheld)(nil),                          // 45: sluice.api.v1.ConsumeWithheld
+	(*MessageAttributeValue)(nil),                    // 46: sluice.api.v1.MessageAttributeValue
+	(*CreateQueueRequest)(nil),                       // 47: sluice.api.v1.CreateQueueRequest
+	(*DeleteQueueRequest)(nil),                       // 48: sluice.api.v1.DeleteQueueRequest
+	(*GetQueueUrlRequest)(nil),                       // 49: sluice.api.v1.GetQueueUrlRequest
+	(*ListQueuesRequest)(nil),                        // 50: sluice.api.v1.ListQueuesRequest
+	(*GetQueueAttributesRequest)(nil),                // 51: sluice.api.v1.GetQueueAttributesRequest
+	(*SetQueueAttributesRequest)(nil),                // 52: sluice.api.v1.SetQueueAttributesRequest
+	(*TagQueueRequest)(nil),                          // 53: sluice.api.v1.TagQueueRequest
+	(*UntagQueueRequest)(nil),                        // 54: sluice.api.v1.UntagQueueRequest
+	(*ListQueueTagsRequest)(nil),                     // 55: sluice.api.v1.ListQueueTagsRequest
+	(*AddPermissionRequest)(nil),                     // 56: sluice.api.v1.AddPermissionRequest
+	(*RemovePermissionRequest)(nil),                  // 57: sluice.api.v1.RemovePermissionRequest
+	(*ListDeadLetterSourceQueuesRequest)(nil),        // 58: sluice.api.v1.ListDeadLetterSourceQueuesRequest
+	(*StartMessageMoveTaskRequest)(nil),              // 59: sluice.api.v1.StartMessageMoveTaskRequest
+	(*ListMessageMoveTasksRequest)(nil),              // 60: sluice.api.v1.ListMessageMoveTasksRequest
+	(*CancelMessageMoveTaskRequest)(nil),             // 61: sluice.api.v1.CancelMessageMoveTaskRequest
+	(*DeleteAndSendRequest)(nil),                     // 62: sluice.api.v1.DeleteAndSendRequest
+	(*DeleteAndSendBatchRequest)(nil),                // 63: sluice.api.v1.DeleteAndSendBatchRequest
+	(*MoveMessagesRequest)(nil),                      // 64: sluice.api.v1.MoveMessagesRequest
+	(*DiscardMessagesRequest)(nil),                   // 65: sluice.api.v1.DiscardMessagesRequest
+	(*ListDeadLetterGroupsRequest)(nil),              // 66: sluice.api.v1.ListDeadLetterGroupsRequest
+	(*RedriveDeadLettersRequest)(nil),                // 67: sluice.api.v1.RedriveDeadLettersRequest
+	(*UndoRedriveRequest)(nil),                       // 68: sluice.api.v1.UndoRedriveRequest
+	(*ScheduleMessageRequest)(nil),                   // 69: sluice.api.v1.ScheduleMessageRequest
+	(*CancelScheduleRequest)(nil),                    // 70: sluice.api.v1.CancelScheduleRequest
+	(*RescheduleMessageRequest)(nil),                 // 71: sluice.api.v1.RescheduleMessageRequest
+	(*GetScheduleRequest)(nil),                       // 72: sluice.api.v1.GetScheduleRequest
+	(*ListSchedulesRequest)(nil),                     // 73: sluice.api.v1.ListSchedulesRequest
+	(*TraceMessageRequest)(nil),                      // 74: sluice.api.v1.TraceMessageRequest
+	(*BrowseMessagesRequest)(nil),                    // 75: sluice.api.v1.BrowseMessagesRequest
+	(*SearchMessagesRequest)(nil),                    // 76: sluice.api.v1.SearchMessagesRequest
+	(*SetGroupPolicyRequest)(nil),                    // 77: sluice.api.v1.SetGroupPolicyRequest
+	(*ListMessageGroupsRequest)(nil),                 // 78: sluice.api.v1.ListMessageGroupsRequest
+	(*SkipMessageGroupHeadRequest)(nil),              // 79: sluice.api.v1.SkipMessageGroupHeadRequest
+	(*ParkMessageGroupRequest)(nil),                  // 80: sluice.api.v1.ParkMessageGroupRequest
+	(*ResumeMessageGroupRequest)(nil),                // 81: sluice.api.v1.ResumeMessageGroupRequest
+	(*ReleaseMessageGroupRequest)(nil),               // 82: sluice.api.v1.ReleaseMessageGroupRequest
+	(*SetDeliveryRequest)(nil),                       // 83: sluice.api.v1.SetDeliveryRequest
+	(*GetDeliveryRequest)(nil),                       // 84: sluice.api.v1.GetDeliveryRequest
+	(*CreateQueueResponse)(nil),                      // 85: sluice.api.v1.CreateQueueResponse
+	(*DeleteQueueResponse)(nil),                      // 86: sluice.api.v1.DeleteQueueResponse
+	(*GetQueueUrlResponse)(nil),                      // 87: sluice.api.v1.GetQueueUrlResponse
+	(*ListQueuesResponse)(nil),                       // 88: sluice.api.v1.ListQueuesResponse
+	(*GetQueueAttributesResponse)(nil),               // 89: sluice.api.v1.GetQueueAttributesResponse
+	(*SetQueueAttributesResponse)(nil),               // 90: sluice.api.v1.SetQueueAttributesResponse
+	(*TagQueueResponse)(nil),                         // 91: sluice.api.v1.TagQueueResponse
+	(*UntagQueueResponse)(nil),                       // 92: sluice.api.v1.UntagQueueResponse
+	(*ListQueueTagsResponse)(nil),                    // 93: sluice.api.v1.ListQueueTagsResponse
+	(*AddPermissionResponse)(nil),                    // 94: sluice.api.v1.AddPermissionResponse
+	(*RemovePermissionResponse)(nil),                 // 95: sluice.api.v1.RemovePermissionResponse
+	(*ListDeadLetterSourceQueuesResponse)(nil),       // 96: sluice.api.v1.ListDeadLetterSourceQueuesResponse
+	(*StartMessageMoveTaskResponse)(nil),             // 97: sluice.api.v1.StartMessageMoveTaskResponse
+	(*ListMessageMoveTasksResponse)(nil),             // 98: sluice.api.v1.ListMessageMoveTasksResponse
+	(*CancelMessageMoveTaskResponse)(nil),            // 99: sluice.api.v1.CancelMessageMoveTaskResponse
+	(*DeleteAndSendResponse)(nil),                    // 100: sluice.api.v1.DeleteAndSendResponse
+	(*DeleteAndSendBatchResponse)(nil),               // 101: sluice.api.v1.DeleteAndSendBatchResponse
+	(*MoveMessagesResponse)(nil),                     // 102: sluice.api.v1.MoveMessagesResponse
+	(*DiscardMessagesResponse)(nil),                  // 103: sluice.api.v1.DiscardMessagesResponse
+	(*ListDeadLetterGroupsResponse)(nil),             // 104: sluice.api.v1.ListDeadLetterGroupsResponse
+	(*RedriveDeadLettersResponse)(nil),               // 105: sluice.api.v1.RedriveDeadLettersResponse
+	(*UndoRedriveResponse)(nil),                      // 106: sluice.api.v1.UndoRedriveResponse
+	(*ScheduleMessageResponse)(nil),                  // 107: sluice.api.v1.ScheduleMessageResponse
+	(*CancelScheduleResponse)(nil),                   // 108: sluice.api.v1.CancelScheduleResponse
+	(*RescheduleMessageResponse)(nil),                // 109: sluice.api.v1.RescheduleMessageResponse
+	(*GetScheduleResponse)(nil),                      // 110: sluice.api.v1.GetScheduleResponse
+	(*ListSchedulesResponse)(nil),                    // 111: sluice.api.v1.ListSchedulesResponse
+	(*TraceMessageResponse)(nil),                     // 112: sluice.api.v1.TraceMessageResponse
+	(*BrowseMessagesResponse)(nil),                   // 113: sluice.api.v1.BrowseMessagesResponse
+	(*SearchMessagesResponse)(nil),                   // 114: sluice.api.v1.SearchMessagesResponse
+	(*SetGroupPolicyResponse)(nil),                   // 115: sluice.api.v1.SetGroupPolicyResponse
+	(*ListMessageGroupsResponse)(nil),                // 116: sluice.api.v1.ListMessageGroupsResponse
+	(*SkipMessageGroupHeadResponse)(nil),             // 117: sluice.api.v1.SkipMessageGroupHeadResponse
+	(*ParkMessageGroupResponse)(nil),                 // 118: sluice.api.v1.ParkMessageGroupResponse
+	(*ResumeMessageGroupResponse)(nil),               // 119: sluice.api.v1.ResumeMessageGroupResponse
+	(*ReleaseMessageGroupResponse)(nil),              // 120: sluice.api.v1.ReleaseMessageGroupResponse
+	(*SetDeliveryResponse)(nil),                      // 121: sluice.api.v1.SetDeliveryResponse
+	(*GetDeliveryResponse)(nil),                      // 122: sluice.api.v1.GetDeliveryResponse
 }
 var file_sluice_api_v1_queue_proto_depIdxs = []int32{
 	35,  // 0: sluice.api.v1.Message.attributes:type_name -> sluice.api.v1.Message.AttributesEntry
@@ -3039,109 +3087,118 @@ var file_sluice_api_v1_queue_proto_depIdxs = []int32{
 	29,  // 21: sluice.api.v1.ConsumeRequest.release:type_name -> sluice.api.v1.ConsumeRelease
 	25,  // 22: sluice.api.v1.ConsumeRequest.heartbeat:type_name -> sluice.api.v1.ConsumeHeartbeat
 	43,  // 23: sluice.api.v1.ConsumeRequest.finish:type_name -> sluice.api.v1.ConsumeFinish
-	31,  // 24: sluice.api.v1.ConsumeResponse.started:type_name -> sluice.api.v1.ConsumeStarted
-	33,  // 25: sluice.api.v1.ConsumeResponse.messages:type_name -> sluice.api.v1.ConsumeMessages
-	34,  // 26: sluice.api.v1.ConsumeResponse.outcome:type_name -> sluice.api.v1.ConsumeOutcome
-	32,  // 27: sluice.api.v1.ConsumeResponse.lease_lost:type_name -> sluice.api.v1.ConsumeLeaseLost
-	44,  // 28: sluice.api.v1.ConsumeResponse.withheld:type_name -> sluice.api.v1.ConsumeWithheld
-	0,   // 29: sluice.api.v1.ConsumeMessages.messages:type_name -> sluice.api.v1.Message
-	42,  // 30: sluice.api.v1.ConsumeOutcome.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
-	45,  // 31: sluice.api.v1.Message.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	45,  // 32: sluice.api.v1.SendMessageRequest.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	45,  // 33: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	45,  // 34: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	45,  // 35: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	46,  // 36: sluice.api.v1.QueueService.CreateQueue:input_type -> sluice.api.v1.CreateQueueRequest
-	47,  // 37: sluice.api.v1.QueueService.DeleteQueue:input_type -> sluice.api.v1.DeleteQueueRequest
-	48,  // 38: sluice.api.v1.QueueService.GetQueueUrl:input_type -> sluice.api.v1.GetQueueUrlRequest
-	49,  // 39: sluice.api.v1.QueueService.ListQueues:input_type -> sluice.api.v1.ListQueuesRequest
-	50,  // 40: sluice.api.v1.QueueService.GetQueueAttributes:input_type -> sluice.api.v1.GetQueueAttributesRequest
-	51,  // 41: sluice.api.v1.QueueService.SetQueueAttributes:input_type -> sluice.api.v1.SetQueueAttributesRequest
-	52,  // 42: sluice.api.v1.QueueService.TagQueue:input_type -> sluice.api.v1.TagQueueRequest
-	53,  // 43: sluice.api.v1.QueueService.UntagQueue:input_type -> sluice.api.v1.UntagQueueRequest
-	54,  // 44: sluice.api.v1.QueueService.ListQueueTags:input_type -> sluice.api.v1.ListQueueTagsRequest
-	55,  // 45: sluice.api.v1.QueueService.AddPermission:input_type -> sluice.api.v1.AddPermissionRequest
-	56,  // 46: sluice.api.v1.QueueService.RemovePermission:input_type -> sluice.api.v1.RemovePermissionRequest
-	1,   // 47: sluice.api.v1.QueueService.SendMessage:input_type -> sluice.api.v1.SendMessageRequest
-	4,   // 48: sluice.api.v1.QueueService.SendMessageBatch:input_type -> sluice.api.v1.SendMessageBatchRequest
-	7,   // 49: sluice.api.v1.QueueService.ReceiveMessage:input_type -> sluice.api.v1.ReceiveMessageRequest
-	9,   // 50: sluice.api.v1.QueueService.DeleteMessage:input_type -> sluice.api.v1.DeleteMessageRequest
-	12,  // 51: sluice.api.v1.QueueService.DeleteMessageBatch:input_type -> sluice.api.v1.DeleteMessageBatchRequest
-	15,  // 52: sluice.api.v1.QueueService.ChangeMessageVisibility:input_type -> sluice.api.v1.ChangeMessageVisibilityRequest
-	18,  // 53: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:input_type -> sluice.api.v1.ChangeMessageVisibilityBatchRequest
-	21,  // 54: sluice.api.v1.QueueService.PurgeQueue:input_type -> sluice.api.v1.PurgeQueueRequest
-	57,  // 55: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:input_type -> sluice.api.v1.ListDeadLetterSourceQueuesRequest
-	58,  // 56: sluice.api.v1.QueueService.StartMessageMoveTask:input_type -> sluice.api.v1.StartMessageMoveTaskRequest
-	59,  // 57: sluice.api.v1.QueueService.ListMessageMoveTasks:input_type -> sluice.api.v1.ListMessageMoveTasksRequest
-	60,  // 58: sluice.api.v1.QueueService.CancelMessageMoveTask:input_type -> sluice.api.v1.CancelMessageMoveTaskRequest
-	61,  // 59: sluice.api.v1.QueueService.ListDeadLetterGroups:input_type -> sluice.api.v1.ListDeadLetterGroupsRequest
-	62,  // 60: sluice.api.v1.QueueService.RedriveDeadLetters:input_type -> sluice.api.v1.RedriveDeadLettersRequest
-	63,  // 61: sluice.api.v1.QueueService.UndoRedrive:input_type -> sluice.api.v1.UndoRedriveRequest
-	64,  // 62: sluice.api.v1.QueueService.ScheduleMessage:input_type -> sluice.api.v1.ScheduleMessageRequest
-	65,  // 63: sluice.api.v1.QueueService.CancelSchedule:input_type -> sluice.api.v1.CancelScheduleRequest
-	66,  // 64: sluice.api.v1.QueueService.RescheduleMessage:input_type -> sluice.api.v1.RescheduleMessageRequest
-	67,  // 65: sluice.api.v1.QueueService.GetSchedule:input_type -> sluice.api.v1.GetScheduleRequest
-	68,  // 66: sluice.api.v1.QueueService.ListSchedules:input_type -> sluice.api.v1.ListSchedulesRequest
-	69,  // 67: sluice.api.v1.QueueService.TraceMessage:input_type -> sluice.api.v1.TraceMessageRequest
-	70,  // 68: sluice.api.v1.QueueService.BrowseMessages:input_type -> sluice.api.v1.BrowseMessagesRequest
-	71,  // 69: sluice.api.v1.QueueService.SearchMessages:input_type -> sluice.api.v1.SearchMessagesRequest
-	72,  // 70: sluice.api.v1.QueueService.SetGroupPolicy:input_type -> sluice.api.v1.SetGroupPolicyRequest
-	73,  // 71: sluice.api.v1.QueueService.ListMessageGroups:input_type -> sluice.api.v1.ListMessageGroupsRequest
-	74,  // 72: sluice.api.v1.QueueService.SkipMessageGroupHead:input_type -> sluice.api.v1.SkipMessageGroupHeadRequest
-	75,  // 73: sluice.api.v1.QueueService.ParkMessageGroup:input_type -> sluice.api.v1.ParkMessageGroupRequest
-	76,  // 74: sluice.api.v1.QueueService.ResumeMessageGroup:input_type -> sluice.api.v1.ResumeMessageGroupRequest
-	77,  // 75: sluice.api.v1.QueueService.ReleaseMessageGroup:input_type -> sluice.api.v1.ReleaseMessageGroupRequest
-	78,  // 76: sluice.api.v1.QueueService.SetDelivery:input_type -> sluice.api.v1.SetDeliveryRequest
-	79,  // 77: sluice.api.v1.QueueService.GetDelivery:input_type -> sluice.api.v1.GetDeliveryRequest
-	23,  // 78: sluice.api.v1.QueueService.Consume:input_type -> sluice.api.v1.ConsumeRequest
-	80,  // 79: sluice.api.v1.QueueService.CreateQueue:output_type -> sluice.api.v1.CreateQueueResponse
-	81,  // 80: sluice.api.v1.QueueService.DeleteQueue:output_type -> sluice.api.v1.DeleteQueueResponse
-	82,  // 81: sluice.api.v1.QueueService.GetQueueUrl:output_type -> sluice.api.v1.GetQueueUrlResponse
-	83,  // 82: sluice.api.v1.QueueService.ListQueues:output_type -> sluice.api.v1.ListQueuesResponse
-	84,  // 83: sluice.api.v1.QueueService.GetQueueAttributes:output_type -> sluice.api.v1.GetQueueAttributesResponse
-	85,  // 84: sluice.api.v1.QueueService.SetQueueAttributes:output_type -> sluice.api.v1.SetQueueAttributesResponse
-	86,  // 85: sluice.api.v1.QueueService.TagQueue:output_type -> sluice.api.v1.TagQueueResponse
-	87,  // 86: sluice.api.v1.QueueService.UntagQueue:output_type -> sluice.api.v1.UntagQueueResponse
-	88,  // 87: sluice.api.v1.QueueService.ListQueueTags:output_type -> sluice.api.v1.ListQueueTagsResponse
-	89,  // 88: sluice.api.v1.QueueService.AddPermission:output_type -> sluice.api.v1.AddPermissionResponse
-	90,  // 89: sluice.api.v1.QueueService.RemovePermission:output_type -> sluice.api.v1.RemovePermissionResponse
-	2,   // 90: sluice.api.v1.QueueService.SendMessage:output_type -> sluice.api.v1.SendMessageResponse
-	6,   // 91: sluice.api.v1.QueueService.SendMessageBatch:output_type -> sluice.api.v1.SendMessageBatchResponse
-	8,   // 92: sluice.api.v1.QueueService.ReceiveMessage:output_type -> sluice.api.v1.ReceiveMessageResponse
-	10,  // 93: sluice.api.v1.QueueService.DeleteMessage:output_type -> sluice.api.v1.DeleteMessageResponse
-	14,  // 94: sluice.api.v1.QueueService.DeleteMessageBatch:output_type -> sluice.api.v1.DeleteMessageBatchResponse
-	16,  // 95: sluice.api.v1.QueueService.ChangeMessageVisibility:output_type -> sluice.api.v1.ChangeMessageVisibilityResponse
-	20,  // 96: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:output_type -> sluice.api.v1.ChangeMessageVisibilityBatchResponse
-	22,  // 97: sluice.api.v1.QueueService.PurgeQueue:output_type -> sluice.api.v1.PurgeQueueResponse
-	91,  // 98: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:output_type -> sluice.api.v1.ListDeadLetterSourceQueuesResponse
-	92,  // 99: sluice.api.v1.QueueService.StartMessageMoveTask:output_type -> sluice.api.v1.StartMessageMoveTaskResponse
-	93,  // 100: sluice.api.v1.QueueService.ListMessageMoveTasks:output_type -> sluice.api.v1.ListMessageMoveTasksResponse
-	94,  // 101: sluice.api.v1.QueueService.CancelMessageMoveTask:output_type -> sluice.api.v1.CancelMessageMoveTaskResponse
-	95,  // 102: sluice.api.v1.QueueService.ListDeadLetterGroups:output_type -> sluice.api.v1.ListDeadLetterGroupsResponse
-	96,  // 103: sluice.api.v1.QueueService.RedriveDeadLetters:output_type -> sluice.api.v1.RedriveDeadLettersResponse
-	97,  // 104: sluice.api.v1.QueueService.UndoRedrive:output_type -> sluice.api.v1.UndoRedriveResponse
-	98,  // 105: sluice.api.v1.QueueService.ScheduleMessage:output_type -> sluice.api.v1.ScheduleMessageResponse
-	99,  // 106: sluice.api.v1.QueueService.CancelSchedule:output_type -> sluice.api.v1.CancelScheduleResponse
-	100, // 107: sluice.api.v1.QueueService.RescheduleMessage:output_type -> sluice.api.v1.RescheduleMessageResponse
-	101, // 108: sluice.api.v1.QueueService.GetSchedule:output_type -> sluice.api.v1.GetScheduleResponse
-	102, // 109: sluice.api.v1.QueueService.ListSchedules:output_type -> sluice.api.v1.ListSchedulesResponse
-	103, // 110: sluice.api.v1.QueueService.TraceMessage:output_type -> sluice.api.v1.TraceMessageResponse
-	104, // 111: sluice.api.v1.QueueService.BrowseMessages:output_type -> sluice.api.v1.BrowseMessagesResponse
-	105, // 112: sluice.api.v1.QueueService.SearchMessages:output_type -> sluice.api.v1.SearchMessagesResponse
-	106, // 113: sluice.api.v1.QueueService.SetGroupPolicy:output_type -> sluice.api.v1.SetGroupPolicyResponse
-	107, // 114: sluice.api.v1.QueueService.ListMessageGroups:output_type -> sluice.api.v1.ListMessageGroupsResponse
-	108, // 115: sluice.api.v1.QueueService.SkipMessageGroupHead:output_type -> sluice.api.v1.SkipMessageGroupHeadResponse
-	109, // 116: sluice.api.v1.QueueService.ParkMessageGroup:output_type -> sluice.api.v1.ParkMessageGroupResponse
-	110, // 117: sluice.api.v1.QueueService.ResumeMessageGroup:output_type -> sluice.api.v1.ResumeMessageGroupResponse
-	111, // 118: sluice.api.v1.QueueService.ReleaseMessageGroup:output_type -> sluice.api.v1.ReleaseMessageGroupResponse
-	112, // 119: sluice.api.v1.QueueService.SetDelivery:output_type -> sluice.api.v1.SetDeliveryResponse
-	113, // 120: sluice.api.v1.QueueService.GetDelivery:output_type -> sluice.api.v1.GetDeliveryResponse
-	30,  // 121: sluice.api.v1.QueueService.Consume:output_type -> sluice.api.v1.ConsumeResponse
-	79,  // [79:122] is the sub-list for method output_type
-	36,  // [36:79] is the sub-list for method input_type
-	36,  // [36:36] is the sub-list for extension type_name
-	36,  // [36:36] is the sub-list for extension extendee
-	0,   // [0:36] is the sub-list for field type_name
+	44,  // 24: sluice.api.v1.ConsumeRequest.delete_and_send:type_name -> sluice.api.v1.ConsumeDeleteAndSend
+	31,  // 25: sluice.api.v1.ConsumeResponse.started:type_name -> sluice.api.v1.ConsumeStarted
+	33,  // 26: sluice.api.v1.ConsumeResponse.messages:type_name -> sluice.api.v1.ConsumeMessages
+	34,  // 27: sluice.api.v1.ConsumeResponse.outcome:type_name -> sluice.api.v1.ConsumeOutcome
+	32,  // 28: sluice.api.v1.ConsumeResponse.lease_lost:type_name -> sluice.api.v1.ConsumeLeaseLost
+	45,  // 29: sluice.api.v1.ConsumeResponse.withheld:type_name -> sluice.api.v1.ConsumeWithheld
+	0,   // 30: sluice.api.v1.ConsumeMessages.messages:type_name -> sluice.api.v1.Message
+	42,  // 31: sluice.api.v1.ConsumeOutcome.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	46,  // 32: sluice.api.v1.Message.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	46,  // 33: sluice.api.v1.SendMessageRequest.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	46,  // 34: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	46,  // 35: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	46,  // 36: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	47,  // 37: sluice.api.v1.QueueService.CreateQueue:input_type -> sluice.api.v1.CreateQueueRequest
+	48,  // 38: sluice.api.v1.QueueService.DeleteQueue:input_type -> sluice.api.v1.DeleteQueueRequest
+	49,  // 39: sluice.api.v1.QueueService.GetQueueUrl:input_type -> sluice.api.v1.GetQueueUrlRequest
+	50,  // 40: sluice.api.v1.QueueService.ListQueues:input_type -> sluice.api.v1.ListQueuesRequest
+	51,  // 41: sluice.api.v1.QueueService.GetQueueAttributes:input_type -> sluice.api.v1.GetQueueAttributesRequest
+	52,  // 42: sluice.api.v1.QueueService.SetQueueAttributes:input_type -> sluice.api.v1.SetQueueAttributesRequest
+	53,  // 43: sluice.api.v1.QueueService.TagQueue:input_type -> sluice.api.v1.TagQueueRequest
+	54,  // 44: sluice.api.v1.QueueService.UntagQueue:input_type -> sluice.api.v1.UntagQueueRequest
+	55,  // 45: sluice.api.v1.QueueService.ListQueueTags:input_type -> sluice.api.v1.ListQueueTagsRequest
+	56,  // 46: sluice.api.v1.QueueService.AddPermission:input_type -> sluice.api.v1.AddPermissionRequest
+	57,  // 47: sluice.api.v1.QueueService.RemovePermission:input_type -> sluice.api.v1.RemovePermissionRequest
+	1,   // 48: sluice.api.v1.QueueService.SendMessage:input_type -> sluice.api.v1.SendMessageRequest
+	4,   // 49: sluice.api.v1.QueueService.SendMessageBatch:input_type -> sluice.api.v1.SendMessageBatchRequest
+	7,   // 50: sluice.api.v1.QueueService.ReceiveMessage:input_type -> sluice.api.v1.ReceiveMessageRequest
+	9,   // 51: sluice.api.v1.QueueService.DeleteMessage:input_type -> sluice.api.v1.DeleteMessageRequest
+	12,  // 52: sluice.api.v1.QueueService.DeleteMessageBatch:input_type -> sluice.api.v1.DeleteMessageBatchRequest
+	15,  // 53: sluice.api.v1.QueueService.ChangeMessageVisibility:input_type -> sluice.api.v1.ChangeMessageVisibilityRequest
+	18,  // 54: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:input_type -> sluice.api.v1.ChangeMessageVisibilityBatchRequest
+	21,  // 55: sluice.api.v1.QueueService.PurgeQueue:input_type -> sluice.api.v1.PurgeQueueRequest
+	58,  // 56: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:input_type -> sluice.api.v1.ListDeadLetterSourceQueuesRequest
+	59,  // 57: sluice.api.v1.QueueService.StartMessageMoveTask:input_type -> sluice.api.v1.StartMessageMoveTaskRequest
+	60,  // 58: sluice.api.v1.QueueService.ListMessageMoveTasks:input_type -> sluice.api.v1.ListMessageMoveTasksRequest
+	61,  // 59: sluice.api.v1.QueueService.CancelMessageMoveTask:input_type -> sluice.api.v1.CancelMessageMoveTaskRequest
+	62,  // 60: sluice.api.v1.QueueService.DeleteAndSend:input_type -> sluice.api.v1.DeleteAndSendRequest
+	63,  // 61: sluice.api.v1.QueueService.DeleteAndSendBatch:input_type -> sluice.api.v1.DeleteAndSendBatchRequest
+	64,  // 62: sluice.api.v1.QueueService.MoveMessages:input_type -> sluice.api.v1.MoveMessagesRequest
+	65,  // 63: sluice.api.v1.QueueService.DiscardMessages:input_type -> sluice.api.v1.DiscardMessagesRequest
+	66,  // 64: sluice.api.v1.QueueService.ListDeadLetterGroups:input_type -> sluice.api.v1.ListDeadLetterGroupsRequest
+	67,  // 65: sluice.api.v1.QueueService.RedriveDeadLetters:input_type -> sluice.api.v1.RedriveDeadLettersRequest
+	68,  // 66: sluice.api.v1.QueueService.UndoRedrive:input_type -> sluice.api.v1.UndoRedriveRequest
+	69,  // 67: sluice.api.v1.QueueService.ScheduleMessage:input_type -> sluice.api.v1.ScheduleMessageRequest
+	70,  // 68: sluice.api.v1.QueueService.CancelSchedule:input_type -> sluice.api.v1.CancelScheduleRequest
+	71,  // 69: sluice.api.v1.QueueService.RescheduleMessage:input_type -> sluice.api.v1.RescheduleMessageRequest
+	72,  // 70: sluice.api.v1.QueueService.GetSchedule:input_type -> sluice.api.v1.GetScheduleRequest
+	73,  // 71: sluice.api.v1.QueueService.ListSchedules:input_type -> sluice.api.v1.ListSchedulesRequest
+	74,  // 72: sluice.api.v1.QueueService.TraceMessage:input_type -> sluice.api.v1.TraceMessageRequest
+	75,  // 73: sluice.api.v1.QueueService.BrowseMessages:input_type -> sluice.api.v1.BrowseMessagesRequest
+	76,  // 74: sluice.api.v1.QueueService.SearchMessages:input_type -> sluice.api.v1.SearchMessagesRequest
+	77,  // 75: sluice.api.v1.QueueService.SetGroupPolicy:input_type -> sluice.api.v1.SetGroupPolicyRequest
+	78,  // 76: sluice.api.v1.QueueService.ListMessageGroups:input_type -> sluice.api.v1.ListMessageGroupsRequest
+	79,  // 77: sluice.api.v1.QueueService.SkipMessageGroupHead:input_type -> sluice.api.v1.SkipMessageGroupHeadRequest
+	80,  // 78: sluice.api.v1.QueueService.ParkMessageGroup:input_type -> sluice.api.v1.ParkMessageGroupRequest
+	81,  // 79: sluice.api.v1.QueueService.ResumeMessageGroup:input_type -> sluice.api.v1.ResumeMessageGroupRequest
+	82,  // 80: sluice.api.v1.QueueService.ReleaseMessageGroup:input_type -> sluice.api.v1.ReleaseMessageGroupRequest
+	83,  // 81: sluice.api.v1.QueueService.SetDelivery:input_type -> sluice.api.v1.SetDeliveryRequest
+	84,  // 82: sluice.api.v1.QueueService.GetDelivery:input_type -> sluice.api.v1.GetDeliveryRequest
+	23,  // 83: sluice.api.v1.QueueService.Consume:input_type -> sluice.api.v1.ConsumeRequest
+	85,  // 84: sluice.api.v1.QueueService.CreateQueue:output_type -> sluice.api.v1.CreateQueueResponse
+	86,  // 85: sluice.api.v1.QueueService.DeleteQueue:output_type -> sluice.api.v1.DeleteQueueResponse
+	87,  // 86: sluice.api.v1.QueueService.GetQueueUrl:output_type -> sluice.api.v1.GetQueueUrlResponse
+	88,  // 87: sluice.api.v1.QueueService.ListQueues:output_type -> sluice.api.v1.ListQueuesResponse
+	89,  // 88: sluice.api.v1.QueueService.GetQueueAttributes:output_type -> sluice.api.v1.GetQueueAttributesResponse
+	90,  // 89: sluice.api.v1.QueueService.SetQueueAttributes:output_type -> sluice.api.v1.SetQueueAttributesResponse
+	91,  // 90: sluice.api.v1.QueueService.TagQueue:output_type -> sluice.api.v1.TagQueueResponse
+	92,  // 91: sluice.api.v1.QueueService.UntagQueue:output_type -> sluice.api.v1.UntagQueueResponse
+	93,  // 92: sluice.api.v1.QueueService.ListQueueTags:output_type -> sluice.api.v1.ListQueueTagsResponse
+	94,  // 93: sluice.api.v1.QueueService.AddPermission:output_type -> sluice.api.v1.AddPermissionResponse
+	95,  // 94: sluice.api.v1.QueueService.RemovePermission:output_type -> sluice.api.v1.RemovePermissionResponse
+	2,   // 95: sluice.api.v1.QueueService.SendMessage:output_type -> sluice.api.v1.SendMessageResponse
+	6,   // 96: sluice.api.v1.QueueService.SendMessageBatch:output_type -> sluice.api.v1.SendMessageBatchResponse
+	8,   // 97: sluice.api.v1.QueueService.ReceiveMessage:output_type -> sluice.api.v1.ReceiveMessageResponse
+	10,  // 98: sluice.api.v1.QueueService.DeleteMessage:output_type -> sluice.api.v1.DeleteMessageResponse
+	14,  // 99: sluice.api.v1.QueueService.DeleteMessageBatch:output_type -> sluice.api.v1.DeleteMessageBatchResponse
+	16,  // 100: sluice.api.v1.QueueService.ChangeMessageVisibility:output_type -> sluice.api.v1.ChangeMessageVisibilityResponse
+	20,  // 101: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:output_type -> sluice.api.v1.ChangeMessageVisibilityBatchResponse
+	22,  // 102: sluice.api.v1.QueueService.PurgeQueue:output_type -> sluice.api.v1.PurgeQueueResponse
+	96,  // 103: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:output_type -> sluice.api.v1.ListDeadLetterSourceQueuesResponse
+	97,  // 104: sluice.api.v1.QueueService.StartMessageMoveTask:output_type -> sluice.api.v1.StartMessageMoveTaskResponse
+	98,  // 105: sluice.api.v1.QueueService.ListMessageMoveTasks:output_type -> sluice.api.v1.ListMessageMoveTasksResponse
+	99,  // 106: sluice.api.v1.QueueService.CancelMessageMoveTask:output_type -> sluice.api.v1.CancelMessageMoveTaskResponse
+	100, // 107: sluice.api.v1.QueueService.DeleteAndSend:output_type -> sluice.api.v1.DeleteAndSendResponse
+	101, // 108: sluice.api.v1.QueueService.DeleteAndSendBatch:output_type -> sluice.api.v1.DeleteAndSendBatchResponse
+	102, // 109: sluice.api.v1.QueueService.MoveMessages:output_type -> sluice.api.v1.MoveMessagesResponse
+	103, // 110: sluice.api.v1.QueueService.DiscardMessages:output_type -> sluice.api.v1.DiscardMessagesResponse
+	104, // 111: sluice.api.v1.QueueService.ListDeadLetterGroups:output_type -> sluice.api.v1.ListDeadLetterGroupsResponse
+	105, // 112: sluice.api.v1.QueueService.RedriveDeadLetters:output_type -> sluice.api.v1.RedriveDeadLettersResponse
+	106, // 113: sluice.api.v1.QueueService.UndoRedrive:output_type -> sluice.api.v1.UndoRedriveResponse
+	107, // 114: sluice.api.v1.QueueService.ScheduleMessage:output_type -> sluice.api.v1.ScheduleMessageResponse
+	108, // 115: sluice.api.v1.QueueService.CancelSchedule:output_type -> sluice.api.v1.CancelScheduleResponse
+	109, // 116: sluice.api.v1.QueueService.RescheduleMessage:output_type -> sluice.api.v1.RescheduleMessageResponse
+	110, // 117: sluice.api.v1.QueueService.GetSchedule:output_type -> sluice.api.v1.GetScheduleResponse
+	111, // 118: sluice.api.v1.QueueService.ListSchedules:output_type -> sluice.api.v1.ListSchedulesResponse
+	112, // 119: sluice.api.v1.QueueService.TraceMessage:output_type -> sluice.api.v1.TraceMessageResponse
+	113, // 120: sluice.api.v1.QueueService.BrowseMessages:output_type -> sluice.api.v1.BrowseMessagesResponse
+	114, // 121: sluice.api.v1.QueueService.SearchMessages:output_type -> sluice.api.v1.SearchMessagesResponse
+	115, // 122: sluice.api.v1.QueueService.SetGroupPolicy:output_type -> sluice.api.v1.SetGroupPolicyResponse
+	116, // 123: sluice.api.v1.QueueService.ListMessageGroups:output_type -> sluice.api.v1.ListMessageGroupsResponse
+	117, // 124: sluice.api.v1.QueueService.SkipMessageGroupHead:output_type -> sluice.api.v1.SkipMessageGroupHeadResponse
+	118, // 125: sluice.api.v1.QueueService.ParkMessageGroup:output_type -> sluice.api.v1.ParkMessageGroupResponse
+	119, // 126: sluice.api.v1.QueueService.ResumeMessageGroup:output_type -> sluice.api.v1.ResumeMessageGroupResponse
+	120, // 127: sluice.api.v1.QueueService.ReleaseMessageGroup:output_type -> sluice.api.v1.ReleaseMessageGroupResponse
+	121, // 128: sluice.api.v1.QueueService.SetDelivery:output_type -> sluice.api.v1.SetDeliveryResponse
+	122, // 129: sluice.api.v1.QueueService.GetDelivery:output_type -> sluice.api.v1.GetDeliveryResponse
+	30,  // 130: sluice.api.v1.QueueService.Consume:output_type -> sluice.api.v1.ConsumeResponse
+	84,  // [84:131] is the sub-list for method output_type
+	37,  // [37:84] is the sub-list for method input_type
+	37,  // [37:37] is the sub-list for extension type_name
+	37,  // [37:37] is the sub-list for extension extendee
+	0,   // [0:37] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_queue_proto_init() }
@@ -3158,7 +3215,9 @@ func file_sluice_api_v1_queue_proto_init() {
 	file_sluice_api_v1_queue_lifecycle_proto_init()
 	file_sluice_api_v1_queue_messages_proto_init()
 	file_sluice_api_v1_queue_moves_proto_init()
+	file_sluice_api_v1_queue_outputs_proto_init()
 	file_sluice_api_v1_queue_schedules_proto_init()
+	file_sluice_api_v1_queue_selections_proto_init()
 	file_sluice_api_v1_queue_traces_proto_init()
 	file_sluice_api_v1_queue_proto_msgTypes[1].OneofWrappers = []any{}
 	file_sluice_api_v1_queue_proto_msgTypes[3].OneofWrappers = []any{}
@@ -3173,6 +3232,7 @@ func file_sluice_api_v1_queue_proto_init() {
 		(*ConsumeRequest_Release)(nil),
 		(*ConsumeRequest_Heartbeat)(nil),
 		(*ConsumeRequest_Finish)(nil),
+		(*ConsumeRequest_DeleteAndSend)(nil),
 	}
 	file_sluice_api_v1_queue_proto_msgTypes[24].OneofWrappers = []any{}
 	file_sluice_api_v1_queue_proto_msgTypes[30].OneofWrappers = []any{

@@ -175,7 +175,9 @@ type BrowseMessagesRequest struct {
 	// moved from other queues.
 	Newest *int32 `protobuf:"varint,5,opt,name=newest,proto3,oneof" json:"newest,omitempty"`
 	// Bodies are truncated to this many bytes, at a character boundary; 0 omits them; absent: 262144.
-	BodyBytesMax  *int32 `protobuf:"varint,6,opt,name=body_bytes_max,json=bodyBytesMax,proto3,oneof" json:"body_bytes_max,omitempty"`
+	BodyBytesMax *int32 `protobuf:"varint,6,opt,name=body_bytes_max,json=bodyBytesMax,proto3,oneof" json:"body_bytes_max,omitempty"`
+	// Leaves out the messages from this cursor on. The response to `newest` = 0 has the cursor after the newest message.
+	EndCursor     string `protobuf:"bytes,7,opt,name=end_cursor,json=endCursor,proto3" json:"end_cursor,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -250,6 +252,13 @@ func (x *BrowseMessagesRequest) GetBodyBytesMax() int32 {
 		return *x.BodyBytesMax
 	}
 	return 0
+}
+
+func (x *BrowseMessagesRequest) GetEndCursor() string {
+	if x != nil {
+		return x.EndCursor
+	}
+	return ""
 }
 
 // A page of messages.
@@ -341,9 +350,9 @@ type SearchMessagesRequest struct {
 	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
 	// A CEL expression of type bool, 1 to 4096 characters. Variables: `body` (text), `json` (the body parsed as JSON),
 	// `attributes` (user attributes of type String or Number as text, by name), `group`, `state` (`visible`, `in_flight`
-	// or `delayed`), `age` (whole seconds since the message was sent), `receives` and `size` (of the body in bytes). If
-	// the evaluation fails, for example because a field is missing, the message does not match and is counted in
-	// `failed`.
+	// or `delayed`), `age` (whole seconds since the message was sent), `receives`, `size` (of the body in bytes) and
+	// `reason` (why it is a dead letter, or else why its last receive failed, or empty). If the evaluation fails, for
+	// example because a field is missing, the message does not match and is counted in `failed`.
 	Expression string `protobuf:"bytes,2,opt,name=expression,proto3" json:"expression,omitempty"`
 	// Which messages to evaluate the expression on.
 	Filter *BrowseFilter `protobuf:"bytes,3,opt,name=filter,proto3" json:"filter,omitempty"`
@@ -357,7 +366,9 @@ type SearchMessagesRequest struct {
 	BodyBytesMax *int32 `protobuf:"varint,7,opt,name=body_bytes_max,json=bodyBytesMax,proto3,oneof" json:"body_bytes_max,omitempty"`
 	// Maximum number of messages to read, 1 to 100000; absent: 100000. The call may end earlier, because its duration is
 	// limited too.
-	MaxScanned    *int32 `protobuf:"varint,8,opt,name=max_scanned,json=maxScanned,proto3,oneof" json:"max_scanned,omitempty"`
+	MaxScanned *int32 `protobuf:"varint,8,opt,name=max_scanned,json=maxScanned,proto3,oneof" json:"max_scanned,omitempty"`
+	// See BrowseMessagesRequest.end_cursor.
+	EndCursor     string `protobuf:"bytes,9,opt,name=end_cursor,json=endCursor,proto3" json:"end_cursor,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -446,6 +457,13 @@ func (x *SearchMessagesRequest) GetMaxScanned() int32 {
 		return *x.MaxScanned
 	}
 	return 0
+}
+
+func (x *SearchMessagesRequest) GetEndCursor() string {
+	if x != nil {
+		return x.EndCursor
+	}
+	return ""
 }
 
 // A page of matching messages. It may be empty although there are more.
@@ -585,9 +603,13 @@ type BrowsedMessage struct {
 	// 0 to 9; 4 unless the sender set another.
 	Priority int32 `protobuf:"varint,18,opt,name=priority,proto3" json:"priority,omitempty"`
 	// Why its content cannot be read; empty if it can. Body, digest and attributes are then empty.
-	Unreadable    string `protobuf:"bytes,19,opt,name=unreadable,proto3" json:"unreadable,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Unreadable string `protobuf:"bytes,19,opt,name=unreadable,proto3" json:"unreadable,omitempty"`
+	// Its `AWSTraceHeader`; empty for none.
+	TraceHeader string `protobuf:"bytes,20,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
+	// See Message.first_message_id.
+	FirstMessageId string `protobuf:"bytes,21,opt,name=first_message_id,json=firstMessageId,proto3" json:"first_message_id,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *BrowsedMessage) Reset() {
@@ -774,6 +796,20 @@ func (x *BrowsedMessage) GetUnreadable() string {
 	return ""
 }
 
+func (x *BrowsedMessage) GetTraceHeader() string {
+	if x != nil {
+		return x.TraceHeader
+	}
+	return ""
+}
+
+func (x *BrowsedMessage) GetFirstMessageId() string {
+	if x != nil {
+		return x.FirstMessageId
+	}
+	return ""
+}
+
 // A user attribute of a browsed message.
 type BrowsedAttribute struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -850,7 +886,7 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\x0emax_age_millis\x18\x04 \x01(\x03H\x01R\fmaxAgeMillis\x88\x01\x01\x12E\n" +
 	"\fdead_letters\x18Z \x01(\v2\".sluice.api.v1.DeadLetterSelectionR\vdeadLettersB\x11\n" +
 	"\x0f_min_age_millisB\x11\n" +
-	"\x0f_max_age_millis\"\x9d\x02\n" +
+	"\x0f_max_age_millis\"\xbc\x02\n" +
 	"\x15BrowseMessagesRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x123\n" +
 	"\x06filter\x18\x02 \x01(\v2\x1b.sluice.api.v1.BrowseFilterR\x06filter\x12$\n" +
@@ -858,7 +894,9 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"maxResults\x88\x01\x01\x12\x16\n" +
 	"\x06cursor\x18\x04 \x01(\tR\x06cursor\x12\x1b\n" +
 	"\x06newest\x18\x05 \x01(\x05H\x01R\x06newest\x88\x01\x01\x12)\n" +
-	"\x0ebody_bytes_max\x18\x06 \x01(\x05H\x02R\fbodyBytesMax\x88\x01\x01B\x0e\n" +
+	"\x0ebody_bytes_max\x18\x06 \x01(\x05H\x02R\fbodyBytesMax\x88\x01\x01\x12\x1d\n" +
+	"\n" +
+	"end_cursor\x18\a \x01(\tR\tendCursorB\x0e\n" +
 	"\f_max_resultsB\t\n" +
 	"\a_newestB\x11\n" +
 	"\x0f_body_bytes_max\"\xb6\x01\n" +
@@ -867,7 +905,7 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\x06cursor\x18\x02 \x01(\tR\x06cursor\x12\x12\n" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x12\x18\n" +
 	"\ascanned\x18\x04 \x01(\x03R\ascanned\x12\x1b\n" +
-	"\tat_millis\x18\x05 \x01(\x03R\batMillis\"\xf3\x02\n" +
+	"\tat_millis\x18\x05 \x01(\x03R\batMillis\"\x92\x03\n" +
 	"\x15SearchMessagesRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12\x1e\n" +
 	"\n" +
@@ -880,7 +918,9 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\x06newest\x18\x06 \x01(\x05H\x01R\x06newest\x88\x01\x01\x12)\n" +
 	"\x0ebody_bytes_max\x18\a \x01(\x05H\x02R\fbodyBytesMax\x88\x01\x01\x12$\n" +
 	"\vmax_scanned\x18\b \x01(\x05H\x03R\n" +
-	"maxScanned\x88\x01\x01B\x0e\n" +
+	"maxScanned\x88\x01\x01\x12\x1d\n" +
+	"\n" +
+	"end_cursor\x18\t \x01(\tR\tendCursorB\x0e\n" +
 	"\f_max_resultsB\t\n" +
 	"\a_newestB\x11\n" +
 	"\x0f_body_bytes_maxB\x0e\n" +
@@ -891,7 +931,7 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x12\x18\n" +
 	"\ascanned\x18\x04 \x01(\x03R\ascanned\x12\x1b\n" +
 	"\tat_millis\x18\x05 \x01(\x03R\batMillis\x12\x16\n" +
-	"\x06failed\x18\x06 \x01(\x03R\x06failed\"\xac\b\n" +
+	"\x06failed\x18\x06 \x01(\x03R\x06failed\"\xf9\b\n" +
 	"\x0eBrowsedMessage\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x121\n" +
@@ -921,7 +961,9 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\bpriority\x18\x12 \x01(\x05R\bpriority\x12\x1e\n" +
 	"\n" +
 	"unreadable\x18\x13 \x01(\tR\n" +
-	"unreadable\x1ae\n" +
+	"unreadable\x12!\n" +
+	"\ftrace_header\x18\x14 \x01(\tR\vtraceHeader\x12(\n" +
+	"\x10first_message_id\x18\x15 \x01(\tR\x0efirstMessageId\x1ae\n" +
 	"\x16MessageAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x125\n" +
 	"\x05value\x18\x02 \x01(\v2\x1f.sluice.api.v1.BrowsedAttributeR\x05value:\x028\x01\"\xa1\x01\n" +

@@ -179,7 +179,7 @@ func (x *FailedReceive) GetReason() string {
 // Selects dead letters that meet all the given conditions; an empty condition matches all.
 type DeadLetterSelection struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Any of these reasons, at most 1000; see DeadLetterStory.reason.
+	// Any of these reasons, at most 1000: each a whole DeadLetterStory.reason, or a DeadLetterGroup.reason.
 	Reasons []string `protobuf:"bytes,1,rep,name=reasons,proto3" json:"reasons,omitempty"`
 	// Names of the queues that they come from, any of these, at most 1000.
 	SourceQueues []string `protobuf:"bytes,2,rep,name=source_queues,json=sourceQueues,proto3" json:"source_queues,omitempty"`
@@ -414,10 +414,10 @@ func (x *ListDeadLetterGroupsResponse) GetAtMillis() int64 {
 	return 0
 }
 
-// Dead letters from one queue with the same reason.
+// Dead letters from one queue whose reasons differ only in numbers and ids.
 type DeadLetterGroup struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// See DeadLetterStory.reason; `unknown` when none was recorded.
+	// Their DeadLetterStory.reason with `#` for each number and id; `unknown` when none was recorded.
 	Reason string `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
 	// Name of the queue that they come from.
 	SourceQueue string `protobuf:"bytes,2,opt,name=source_queue,json=sourceQueue,proto3" json:"source_queue,omitempty"`

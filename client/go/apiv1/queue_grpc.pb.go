@@ -41,6 +41,10 @@ const (
 	QueueService_StartMessageMoveTask_FullMethodName         = "/sluice.api.v1.QueueService/StartMessageMoveTask"
 	QueueService_ListMessageMoveTasks_FullMethodName         = "/sluice.api.v1.QueueService/ListMessageMoveTasks"
 	QueueService_CancelMessageMoveTask_FullMethodName        = "/sluice.api.v1.QueueService/CancelMessageMoveTask"
+	QueueService_DeleteAndSend_FullMethodName                = "/sluice.api.v1.QueueService/DeleteAndSend"
+	QueueService_DeleteAndSendBatch_FullMethodName           = "/sluice.api.v1.QueueService/DeleteAndSendBatch"
+	QueueService_MoveMessages_FullMethodName                 = "/sluice.api.v1.QueueService/MoveMessages"
+	QueueService_DiscardMessages_FullMethodName              = "/sluice.api.v1.QueueService/DiscardMessages"
 	QueueService_ListDeadLetterGroups_FullMethodName         = "/sluice.api.v1.QueueService/ListDeadLetterGroups"
 	QueueService_RedriveDeadLetters_FullMethodName           = "/sluice.api.v1.QueueService/RedriveDeadLetters"
 	QueueService_UndoRedrive_FullMethodName                  = "/sluice.api.v1.QueueService/UndoRedrive"
@@ -117,6 +121,14 @@ type QueueServiceClient interface {
 	ListMessageMoveTasks(ctx context.Context, in *ListMessageMoveTasksRequest, opts ...grpc.CallOption) (*ListMessageMoveTasksResponse, error)
 	// Cancels a running move task; messages already moved are not moved back.
 	CancelMessageMoveTask(ctx context.Context, in *CancelMessageMoveTaskRequest, opts ...grpc.CallOption) (*CancelMessageMoveTaskResponse, error)
+	// Extension: deletes a received message and sends its outputs to queues and topics, or does neither.
+	DeleteAndSend(ctx context.Context, in *DeleteAndSendRequest, opts ...grpc.CallOption) (*DeleteAndSendResponse, error)
+	// Extension: does that for up to 100 received messages.
+	DeleteAndSendBatch(ctx context.Context, in *DeleteAndSendBatchRequest, opts ...grpc.CallOption) (*DeleteAndSendBatchResponse, error)
+	// Extension: moves the messages that match an expression to another queue.
+	MoveMessages(ctx context.Context, in *MoveMessagesRequest, opts ...grpc.CallOption) (*MoveMessagesResponse, error)
+	// Extension: deletes the messages that match an expression.
+	DiscardMessages(ctx context.Context, in *DiscardMessagesRequest, opts ...grpc.CallOption) (*DiscardMessagesResponse, error)
 	// Extension: counts dead letters by reason and source queue.
 	ListDeadLetterGroups(ctx context.Context, in *ListDeadLetterGroupsRequest, opts ...grpc.CallOption) (*ListDeadLetterGroupsResponse, error)
 	// Extension: moves dead letters selected by reason, source queue, id or expression.
@@ -397,6 +409,46 @@ func (c *queueServiceClient) CancelMessageMoveTask(ctx context.Context, in *Canc
 	return out, nil
 }
 
+func (c *queueServiceClient) DeleteAndSend(ctx context.Context, in *DeleteAndSendRequest, opts ...grpc.CallOption) (*DeleteAndSendResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DeleteAndSendResponse)
+	err := c.cc.Invoke(ctx, QueueService_DeleteAndSend_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *queueServiceClient) DeleteAndSendBatch(ctx context.Context, in *DeleteAndSendBatchRequest, opts ...grpc.CallOption) (*DeleteAndSendBatchResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DeleteAndSendBatchResponse)
+	err := c.cc.Invoke(ctx, QueueService_DeleteAndSendBatch_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *queueServiceClient) MoveMessages(ctx context.Context, in *MoveMessagesRequest, opts ...grpc.CallOption) (*MoveMessagesResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(MoveMessagesResponse)
+	err := c.cc.Invoke(ctx, QueueService_MoveMessages_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *queueServiceClient) DiscardMessages(ctx context.Context, in *DiscardMessagesRequest, opts ...grpc.CallOption) (*DiscardMessagesResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DiscardMessagesResponse)
+	err := c.cc.Invoke(ctx, QueueService_DiscardMessages_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *queueServiceClient) ListDeadLetterGroups(ctx context.Context, in *ListDeadLetterGroupsRequest, opts ...grpc.CallOption) (*ListDeadLetterGroupsResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListDeadLetterGroupsResponse)
@@ -654,6 +706,14 @@ type QueueServiceServer interface {
 	ListMessageMoveTasks(context.Context, *ListMessageMoveTasksRequest) (*ListMessageMoveTasksResponse, error)
 	// Cancels a running move task; messages already moved are not moved back.
 	CancelMessageMoveTask(context.Context, *CancelMessageMoveTaskRequest) (*CancelMessageMoveTaskResponse, error)
+	// Extension: deletes a received message and sends its outputs to queues and topics, or does neither.
+	DeleteAndSend(context.Context, *DeleteAndSendRequest) (*DeleteAndSendResponse, error)
+	// Extension: does that for up to 100 received messages.
+	DeleteAndSendBatch(context.Context, *DeleteAndSendBatchRequest) (*DeleteAndSendBatchResponse, error)
+	// Extension: moves the messages that match an expression to another queue.
+	MoveMessages(context.Context, *MoveMessagesRequest) (*MoveMessagesResponse, error)
+	// Extension: deletes the messages that match an expression.
+	DiscardMessages(context.Context, *DiscardMessagesRequest) (*DiscardMessagesResponse, error)
 	// Extension: counts dead letters by reason and source queue.
 	ListDeadLetterGroups(context.Context, *ListDeadLetterGroupsRequest) (*ListDeadLetterGroupsResponse, error)
 	// Extension: moves dead letters selected by reason, source queue, id or expression.
@@ -772,6 +832,18 @@ func (UnimplementedQueueServiceServer) ListMessageMoveTasks(context.Context, *Li
 }
 func (UnimplementedQueueServiceServer) CancelMessageMoveTask(context.Context, *CancelMessageMoveTaskRequest) (*CancelMessageMoveTaskResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CancelMessageMoveTask not implemented")
+}
+func (UnimplementedQueueServiceServer) DeleteAndSend(context.Context, *DeleteAndSendRequest) (*DeleteAndSendResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DeleteAndSend not implemented")
+}
+func (UnimplementedQueueServiceServer) DeleteAndSendBatch(context.Context, *DeleteAndSendBatchRequest) (*DeleteAndSendBatchResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DeleteAndSendBatch not implemented")
+}
+func (UnimplementedQueueServiceServer) MoveMessages(context.Context, *MoveMessagesRequest) (*MoveMessagesResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method MoveMessages not implemented")
+}
+func (UnimplementedQueueServiceServer) DiscardMessages(context.Context, *DiscardMessagesRequest) (*DiscardMessagesResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DiscardMessages not implemented")
 }
 func (UnimplementedQueueServiceServer) ListDeadLetterGroups(context.Context, *ListDeadLetterGroupsRequest) (*ListDeadLetterGroupsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListDeadLetterGroups not implemented")
@@ -1268,6 +1340,78 @@ func _QueueService_CancelMessageMoveTask_Handler(srv interface{}, ctx context.Co
 	return interceptor(ctx, in, info, handler)
 }
 
+func _QueueService_DeleteAndSend_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DeleteAndSendRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(QueueServiceServer).DeleteAndSend(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: QueueService_DeleteAndSend_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(QueueServiceServer).DeleteAndSend(ctx, req.(*DeleteAndSendRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _QueueService_DeleteAndSendBatch_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DeleteAndSendBatchRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(QueueServiceServer).DeleteAndSendBatch(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: QueueService_DeleteAndSendBatch_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(QueueServiceServer).DeleteAndSendBatch(ctx, req.(*DeleteAndSendBatchRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _QueueService_MoveMessages_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(MoveMessagesRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(QueueServiceServer).MoveMessages(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: QueueService_MoveMessages_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(QueueServiceServer).MoveMessages(ctx, req.(*MoveMessagesRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _QueueService_DiscardMessages_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DiscardMessagesRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(QueueServiceServer).DiscardMessages(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: QueueService_DiscardMessages_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(QueueServiceServer).DiscardMessages(ctx, req.(*DiscardMessagesRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _QueueService_ListDeadLetterGroups_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListDeadLetterGroupsRequest)
 	if err := dec(in); err != nil {
@@ -1715,6 +1859,22 @@ var QueueService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CancelMessageMoveTask",
 			Handler:    _QueueService_CancelMessageMoveTask_Handler,
+		},
+		{
+			MethodName: "DeleteAndSend",
+			Handler:    _QueueService_DeleteAndSend_Handler,
+		},
+		{
+			MethodName: "DeleteAndSendBatch",
+			Handler:    _QueueService_DeleteAndSendBatch_Handler,
+		},
+		{
+			MethodName: "MoveMessages",
+			Handler:    _QueueService_MoveMessages_Handler,
+		},
+		{
+			MethodName: "DiscardMessages",
+			Handler:    _QueueService_DiscardMessages_Handler,
 		},
 		{
 			MethodName: "ListDeadLetterGroups",

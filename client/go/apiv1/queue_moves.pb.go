@@ -391,7 +391,11 @@ type ListMessageMoveTasksResultEntry struct {
 	// retried. When none could be moved for ten minutes, the redrive fails with `MessagesLeftBehind`.
 	LeftBehind int64 `protobuf:"varint,93,opt,name=left_behind,json=leftBehind,proto3" json:"left_behind,omitempty"`
 	// Extension: ARN of the user or role on whose behalf it runs; empty if that is not known.
-	Creator       string `protobuf:"bytes,94,opt,name=creator,proto3" json:"creator,omitempty"`
+	Creator string `protobuf:"bytes,94,opt,name=creator,proto3" json:"creator,omitempty"`
+	// Extension: whether the task deletes the messages that it counts as moved.
+	Discards bool `protobuf:"varint,95,opt,name=discards,proto3" json:"discards,omitempty"`
+	// Extension: the expression that selects its messages; empty for none.
+	Expression    string `protobuf:"bytes,96,opt,name=expression,proto3" json:"expression,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -520,6 +524,20 @@ func (x *ListMessageMoveTasksResultEntry) GetLeftBehind() int64 {
 func (x *ListMessageMoveTasksResultEntry) GetCreator() string {
 	if x != nil {
 		return x.Creator
+	}
+	return ""
+}
+
+func (x *ListMessageMoveTasksResultEntry) GetDiscards() bool {
+	if x != nil {
+		return x.Discards
+	}
+	return false
+}
+
+func (x *ListMessageMoveTasksResultEntry) GetExpression() string {
+	if x != nil {
+		return x.Expression
 	}
 	return ""
 }
@@ -660,7 +678,7 @@ const file_sluice_api_v1_queue_moves_proto_rawDesc = "" +
 	"maxResults\x88\x01\x01B\x0e\n" +
 	"\f_max_results\"h\n" +
 	"\x1cListMessageMoveTasksResponse\x12H\n" +
-	"\aresults\x18\x01 \x03(\v2..sluice.api.v1.ListMessageMoveTasksResultEntryR\aresults\"\xae\x05\n" +
+	"\aresults\x18\x01 \x03(\v2..sluice.api.v1.ListMessageMoveTasksResultEntryR\aresults\"\xea\x05\n" +
 	"\x1fListMessageMoveTasksResultEntry\x12\x1f\n" +
 	"\vtask_handle\x18\x01 \x01(\tR\n" +
 	"taskHandle\x12\x16\n" +
@@ -678,7 +696,11 @@ const file_sluice_api_v1_queue_moves_proto_rawDesc = "" +
 	"\rtarget_queues\x18\\ \x03(\tR\ftargetQueues\x12\x1f\n" +
 	"\vleft_behind\x18] \x01(\x03R\n" +
 	"leftBehind\x12\x18\n" +
-	"\acreator\x18^ \x01(\tR\acreatorB$\n" +
+	"\acreator\x18^ \x01(\tR\acreator\x12\x1a\n" +
+	"\bdiscards\x18_ \x01(\bR\bdiscards\x12\x1e\n" +
+	"\n" +
+	"expression\x18` \x01(\tR\n" +
+	"expressionB$\n" +
 	"\"_max_number_of_messages_per_second\"^\n" +
 	"\x1cCancelMessageMoveTaskRequest\x12\x1f\n" +
 	"\vtask_handle\x18\x01 \x01(\tR\n" +

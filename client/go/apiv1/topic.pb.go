@@ -1227,9 +1227,13 @@ type PublishRequest struct {
 	// Makes a retry within two minutes take effect once; at most 64 characters.
 	RequestId string `protobuf:"bytes,10,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Reaches queues as `AWSTraceHeader`. Ignored unless it is up to 1,024 printable ASCII characters.
-	TraceHeader   string `protobuf:"bytes,11,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	TraceHeader string `protobuf:"bytes,11,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
+	// Extension: see SendMessageRequest.idempotency_key. The message attribute `sluice.idempotencyKey` does the same.
+	IdempotencyKey string `protobuf:"bytes,91,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
+	// Extension: how long the key is remembered, 1 to 604800; absent for the topic's IdempotencyWindow, 86400 by default.
+	IdempotencyWindowSeconds *int32 `protobuf:"varint,92,opt,name=idempotency_window_seconds,json=idempotencyWindowSeconds,proto3,oneof" json:"idempotency_window_seconds,omitempty"`
+	unknownFields            protoimpl.UnknownFields
+	sizeCache                protoimpl.SizeCache
 }
 
 func (x *PublishRequest) Reset() {
@@ -1339,6 +1343,20 @@ func (x *PublishRequest) GetTraceHeader() string {
 	return ""
 }
 
+func (x *PublishRequest) GetIdempotencyKey() string {
+	if x != nil {
+		return x.IdempotencyKey
+	}
+	return ""
+}
+
+func (x *PublishRequest) GetIdempotencyWindowSeconds() int32 {
+	if x != nil && x.IdempotencyWindowSeconds != nil {
+		return *x.IdempotencyWindowSeconds
+	}
+	return 0
+}
+
 // Response of Publish.
 type PublishResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1346,8 +1364,10 @@ type PublishResponse struct {
 	MessageId string `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	// Rises within a FIFO topic; empty on standard topics.
 	SequenceNumber string `protobuf:"bytes,2,opt,name=sequence_number,json=sequenceNumber,proto3" json:"sequence_number,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Extension: whether this is the result of an earlier publish with the same idempotency key.
+	Replayed      bool `protobuf:"varint,90,opt,name=replayed,proto3" json:"replayed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PublishResponse) Reset() {
@@ -1392,6 +1412,13 @@ func (x *PublishResponse) GetSequenceNumber() string {
 		return x.SequenceNumber
 	}
 	return ""
+}
+
+func (x *PublishResponse) GetReplayed() bool {
+	if x != nil {
+		return x.Replayed
+	}
+	return false
 }
 
 // Request of PublishBatch.
@@ -2036,9 +2063,13 @@ type PublishBatchRequestEntry struct {
 	// Required on FIFO topics; on standard topics the tenant in fair queues.
 	MessageGroupId string `protobuf:"bytes,7,opt,name=message_group_id,json=messageGroupId,proto3" json:"message_group_id,omitempty"`
 	// Extension: replaces PublishBatchRequest.trace_header for this entry.
-	TraceHeader   string `protobuf:"bytes,90,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	TraceHeader string `protobuf:"bytes,90,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
+	// Extension: see PublishRequest.idempotency_key. A key with other content fails the whole batch.
+	IdempotencyKey string `protobuf:"bytes,91,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
+	// Extension: see PublishRequest.idempotency_window_seconds.
+	IdempotencyWindowSeconds *int32 `protobuf:"varint,92,opt,name=idempotency_window_seconds,json=idempotencyWindowSeconds,proto3,oneof" json:"idempotency_window_seconds,omitempty"`
+	unknownFields            protoimpl.UnknownFields
+	sizeCache                protoimpl.SizeCache
 }
 
 func (x *PublishBatchRequestEntry) Reset() {
@@ -2127,6 +2158,20 @@ func (x *PublishBatchRequestEntry) GetTraceHeader() string {
 	return ""
 }
 
+func (x *PublishBatchRequestEntry) GetIdempotencyKey() string {
+	if x != nil {
+		return x.IdempotencyKey
+	}
+	return ""
+}
+
+func (x *PublishBatchRequestEntry) GetIdempotencyWindowSeconds() int32 {
+	if x != nil && x.IdempotencyWindowSeconds != nil {
+		return *x.IdempotencyWindowSeconds
+	}
+	return 0
+}
+
 // A published message of a batch.
 type PublishBatchResultEntry struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2136,8 +2181,10 @@ type PublishBatchResultEntry struct {
 	MessageId string `protobuf:"bytes,2,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	// Rises within a FIFO topic; empty on standard topics.
 	SequenceNumber string `protobuf:"bytes,3,opt,name=sequence_number,json=sequenceNumber,proto3" json:"sequence_number,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Extension: whether this is the result of an earlier publish with the same idempotency key.
+	Replayed      bool `protobuf:"varint,90,opt,name=replayed,proto3" json:"replayed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PublishBatchResultEntry) Reset() {
@@ -2189,6 +2236,13 @@ func (x *PublishBatchResultEntry) GetSequenceNumber() string {
 		return x.SequenceNumber
 	}
 	return ""
+}
+
+func (x *PublishBatchResultEntry) GetReplayed() bool {
+	if x != nil {
+		return x.Replayed
+	}
+	return false
 }
 
 var File_sluice_api_v1_topic_proto protoreflect.FileDescriptor
@@ -2292,7 +2346,7 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\x04 \x01(\tR\trequestIdB\x12\n" +
 	"\x10_attribute_value\"#\n" +
-	"!SetSubscriptionAttributesResponse\"\xd8\x04\n" +
+	"!SetSubscriptionAttributesResponse\"\xe3\x05\n" +
 	"\x0ePublishRequest\x12\x1b\n" +
 	"\ttopic_arn\x18\x01 \x01(\tR\btopicArn\x12\x1d\n" +
 	"\n" +
@@ -2307,16 +2361,20 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\n" +
 	" \x01(\tR\trequestId\x12!\n" +
-	"\ftrace_header\x18\v \x01(\tR\vtraceHeader\x1aj\n" +
+	"\ftrace_header\x18\v \x01(\tR\vtraceHeader\x12'\n" +
+	"\x0fidempotency_key\x18[ \x01(\tR\x0eidempotencyKey\x12A\n" +
+	"\x1aidempotency_window_seconds\x18\\ \x01(\x05H\x01R\x18idempotencyWindowSeconds\x88\x01\x01\x1aj\n" +
 	"\x16MessageAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12:\n" +
 	"\x05value\x18\x02 \x01(\v2$.sluice.api.v1.MessageAttributeValueR\x05value:\x028\x01B\n" +
 	"\n" +
-	"\b_subject\"Y\n" +
+	"\b_subjectB\x1d\n" +
+	"\x1b_idempotency_window_seconds\"u\n" +
 	"\x0fPublishResponse\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12'\n" +
-	"\x0fsequence_number\x18\x02 \x01(\tR\x0esequenceNumber\"\x93\x02\n" +
+	"\x0fsequence_number\x18\x02 \x01(\tR\x0esequenceNumber\x12\x1a\n" +
+	"\breplayed\x18Z \x01(\bR\breplayed\"\x93\x02\n" +
 	"\x13PublishBatchRequest\x12\x1b\n" +
 	"\ttopic_arn\x18\x01 \x01(\tR\btopicArn\x12j\n" +
 	"\x1dpublish_batch_request_entries\x18\x02 \x03(\v2'.sluice.api.v1.PublishBatchRequestEntryR\x1apublishBatchRequestEntries\x12\x1d\n" +
@@ -2357,7 +2415,7 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x1a\n" +
 	"\bprotocol\x18\x03 \x01(\tR\bprotocol\x12\x1a\n" +
 	"\bendpoint\x18\x04 \x01(\tR\bendpoint\x12\x1b\n" +
-	"\ttopic_arn\x18\x05 \x01(\tR\btopicArn\"\xfe\x03\n" +
+	"\ttopic_arn\x18\x05 \x01(\tR\btopicArn\"\x89\x05\n" +
 	"\x18PublishBatchRequestEntry\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x1d\n" +
@@ -2366,17 +2424,21 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\x12message_attributes\x18\x05 \x03(\v2>.sluice.api.v1.PublishBatchRequestEntry.MessageAttributesEntryR\x11messageAttributes\x128\n" +
 	"\x18message_deduplication_id\x18\x06 \x01(\tR\x16messageDeduplicationId\x12(\n" +
 	"\x10message_group_id\x18\a \x01(\tR\x0emessageGroupId\x12!\n" +
-	"\ftrace_header\x18Z \x01(\tR\vtraceHeader\x1aj\n" +
+	"\ftrace_header\x18Z \x01(\tR\vtraceHeader\x12'\n" +
+	"\x0fidempotency_key\x18[ \x01(\tR\x0eidempotencyKey\x12A\n" +
+	"\x1aidempotency_window_seconds\x18\\ \x01(\x05H\x01R\x18idempotencyWindowSeconds\x88\x01\x01\x1aj\n" +
 	"\x16MessageAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12:\n" +
 	"\x05value\x18\x02 \x01(\v2$.sluice.api.v1.MessageAttributeValueR\x05value:\x028\x01B\n" +
 	"\n" +
-	"\b_subject\"q\n" +
+	"\b_subjectB\x1d\n" +
+	"\x1b_idempotency_window_seconds\"\x8d\x01\n" +
 	"\x17PublishBatchResultEntry\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x02 \x01(\tR\tmessageId\x12'\n" +
-	"\x0fsequence_number\x18\x03 \x01(\tR\x0esequenceNumber2\xc3'\n" +
+	"\x0fsequence_number\x18\x03 \x01(\tR\x0esequenceNumber\x12\x1a\n" +
+	"\breplayed\x18Z \x01(\bR\breplayed2\xc3'\n" +
 	"\fTopicService\x12T\n" +
 	"\vCreateTopic\x12!.sluice.api.v1.CreateTopicRequest\x1a\".sluice.api.v1.CreateTopicResponse\x12T\n" +
 	"\vDeleteTopic\x12!.sluice.api.v1.DeleteTopicRequest\x1a\".sluice.api.v1.DeleteTopicResponse\x12Q\n" +
