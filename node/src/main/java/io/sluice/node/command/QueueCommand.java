@@ -195,8 +195,8 @@ public sealed interface QueueCommand extends Command {
 
     /**
      * Deletes received messages and sends their outputs: for each message both, or neither. Replies with {@link
-     * QueueReply.Settled}, which has one result per deletion. If there is only one and it is rejected, that rejection is
-     * the reply, so that it is not kept.
+     * QueueReply.Settled}, which has one result per deletion. If there is only one and it is rejected, that rejection
+     * is the reply, so that it is not kept.
      *
      * @param strict see {@link Delete}
      */
@@ -330,8 +330,9 @@ public sealed interface QueueCommand extends Command {
     }
 
     /**
-     * Executes the next step of a selective move with the messages that a browse found. Replies with {@link Reply.Done} or {@link QueueReply.NotReached}. Messages that are gone or no longer visible are not moved. The command has no effect if it does not
-     * continue where the last step ended.
+     * Executes the next step of a selective move with the messages that a browse found. Replies with {@link Reply.Done}
+     * or {@link QueueReply.NotReached}. Messages that are gone or no longer visible are not moved. The command has no
+     * effect if it does not continue where the last step ended.
      *
      * @param from where the browse started
      * @param sequences messages that it found

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * One search of all tablets for what needs each key. It can take longer than a call, so it goes on over several. The
- * tablets are not read at one moment, and a message may move to one that is done; so the outboxes come first, and a last pass reads the tables that messages move to. Not thread-safe.
+ * tablets are not read at one moment, and a message may move to one that is done; so the outboxes come first, and a
+ * last pass reads the tables that messages move to. Not thread-safe.
  */
 public final class KeySurvey {
     private static final long QUERY_NANOS = TimeUnit.SECONDS.toNanos(8);

@@ -29,7 +29,7 @@ public final class Publications {
     /** Leaves room in a command for what a delivery adds. Only thousands of tiny attributes reach it. */
     public static final int ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 64 * 1024;
 
-    static final String WINDOW_RULE = "it must be a whole number of seconds from 1 to 604800";
+    
 
     private static final Pattern SUBJECT = Pattern.compile("[\\t\\P{Cc}]{1,100}");
     private static final Pattern TRACE = Pattern.compile("[ -~]{1,1024}");
@@ -99,7 +99,7 @@ public final class Publications {
                     throw new ApiFailure(
                             ErrorShape.INVALID_PARAMETER_VALUE,
                             "The message attribute " + name
-                                    + " would have no effect in a publish. It needs a send to a queue with the attribute Extensions=true.");
+                                    + " would have no effect in a publish." + " It needs a send to a queue with the attribute Extensions=true.");
                 }
                 kept.add(attribute);
             }
@@ -129,8 +129,8 @@ public final class Publications {
                 ? OptionalLong.of(entry.getIdempotencyWindowSeconds() * 1000L)
                 : OptionalLong.empty();
         TopicErrors.require(
-                windowMillis.isEmpty() || (!name.isEmpty() && isKeyWindow(entry.getIdempotencyWindowSeconds())),
-                "IdempotencyWindowSeconds Reason: " + WINDOW_RULE + ", and needs an idempotency key");
+                windowMillis.isEmpty() || (!name.isEmpty() && TopicAttributes.isKeyWindow(entry.getIdempotencyWindowSeconds())),
+                "IdempotencyWindowSeconds Reason: " + TopicAttributes.WINDOW_RULE + ", and needs an idempotency key");
         if (name.isEmpty()) {
             return Optional.empty();
         }
@@ -154,9 +154,7 @@ public final class Publications {
         return Optional.of(new Publication.Key(name, windowMillis, new Bytes(content)));
     }
 
-    static boolean isKeyWindow(int seconds) {
-        return seconds >= 1 && seconds <= Limits.KEY_WINDOW_MILLIS_MAX / 1000;
-    }
+    
 
     private static void checkIds(PublishBatchRequestEntry entry, boolean fifo) {
         TopicErrors.require(

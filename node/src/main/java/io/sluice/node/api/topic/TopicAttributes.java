@@ -1,5 +1,7 @@
 package io.sluice.node.api.topic;
 
+import io.sluice.node.model.Limits;
+
 import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.api.message.MessageText;
 import io.sluice.node.api.message.Notifications;
@@ -29,7 +31,8 @@ public final class TopicAttributes {
     public static final int SIZE_BYTES_MAX = 1 << 20;
     private static final int SIZE_BYTES_MIN = 1024;
     public static final int VALUE_BYTES_MAX = 30_720;
-    private static final int DISPLAY_NAME_CHARS_MAX = 100;
+    static final String WINDOW_RULE = "it must be a whole number of seconds from 1 to 604800";
+private static final int DISPLAY_NAME_CHARS_MAX = 100;
     private static final String FEEDBACK = "(HTTP|Firehose|Lambda|Application|SQS)";
     private static final Set<String> FIFO_ONLY =
             Set.of(TopicSettings.CONTENT_DEDUPLICATION, TopicSettings.THROUGHPUT_SCOPE);
@@ -133,11 +136,13 @@ public final class TopicAttributes {
         return value;
     }
 
-    private static String keyWindow(String value) {
+    static boolean isKeyWindow(int seconds) { return seconds >= 1 && seconds <= Limits.KEY_WINDOW_MILLIS_MAX / 1000; }
+
+private static String keyWindow(String value) {
         TopicErrors.require(
                 value.isEmpty()
-                        || (value.matches("[1-9][0-9]{0,8}") && Publications.isKeyWindow(Integer.parseInt(value))),
-                TopicSettings.KEY_WINDOW + ": " + Publications.WINDOW_RULE);
+                        || (value.matches("[1-9][0-9]{0,8}") && isKeyWindow(Integer.parseInt(value))),
+                TopicSettings.KEY_WINDOW + ": " + WINDOW_RULE);
         return value;
     }
 

@@ -69,6 +69,11 @@ public final class AuditLog {
         return !ROUTINE.matcher(action.name()).matches();
     }
 
+    /** Logs the failure of a part of a call, if it was denied. The call itself goes on. */
+    public static void partFailed(ApiCall part, Message request, Throwable thrown) {
+        ended(part, false, request, null, thrown);
+    }
+
     /** Logs the end of a call if it is administrative or was denied. */
     static void ended(
             ApiCall call,

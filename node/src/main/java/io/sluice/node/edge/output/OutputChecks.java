@@ -68,10 +68,10 @@ public final class OutputChecks {
     }
 
     private CompletableFuture<List<Validated<List<Output>>>> check(ApiCall call, OutputBatch batch, boolean anew) {
-        Map<OutputTargets.Address, CompletableFuture<Validated<OutputTarget>>> found = new HashMap<>();
+        Map<String, CompletableFuture<Validated<OutputTarget>>> found = new HashMap<>();
         for (DeleteAndSendEntry entry : batch.entries()) {
             for (var output : entry.getOutputsList()) {
-                found.computeIfAbsent(OutputTargets.Address.of(output), address -> targets.find(call, address, anew));
+                found.computeIfAbsent(key(output), any -> targets.find(call, output, anew));
             }
         }
         return CompletableFuture.allOf(found.values().toArray(CompletableFuture[]::new))
@@ -79,30 +79,34 @@ public final class OutputChecks {
                         .map(entry -> check(
                                 entry,
                                 call.account(),
-                                address -> Objects.requireNonNull(found.get(address))
-                                        .join()))
+                                key -> Objects.requireNonNull(found.get(key)).join()))
                         .toList());
     }
 
     private static Validated<List<Output>> check(
-            DeleteAndSendEntry entry, String sender, Function<OutputTargets.Address, Validated<OutputTarget>> targets) {
+            DeleteAndSendEntry entry, String sender, Function<String, Validated<OutputTarget>> targets) {
         if (entry.getOutputsCount() > Limits.OUTPUTS_MAX) {
             return Validated.bad(QueueErrors.invalid("A message can have at most " + Limits.OUTPUTS_MAX
                     + " outputs, and this has " + entry.getOutputsCount() + "."));
         }
         List<Output> outputs = new ArrayList<>(entry.getOutputsCount());
         for (var given : entry.getOutputsList()) {
-            OutputTargets.Address address = OutputTargets.Address.of(given);
+
             try {
-                outputs.add(targets.apply(address).orThrow().accept(given, sender));
+                outputs.add(targets.apply(key(given)).orThrow().accept(given, sender));
             } catch (ApiFailure refused) {
                 return Validated.bad(new ApiError(
                         refused.error().shape(),
-                        "Output " + (outputs.size() + 1) + " for " + address.text() + ": "
+                        "Output " + (outputs.size() + 1) + " for " + OutputTargets.name(given) + ": "
                                 + refused.error().text()));
             }
         }
         return Validated.good(outputs);
+    }
+
+    /** A queue and a topic can have the same name. */
+    private static String key(io.sluice.api.v1.Output output) {
+        return (output.hasTopicArn() ? "topic " : "queue ") + OutputTargets.name(output);
     }
 
     private static void requireSize(List<DeleteAndSendEntry> entries) {

@@ -6,7 +6,8 @@ import io.sluice.node.model.Output;
 
 /**
  * A queue or a topic with its settings and its room, as they were read a moment ago. The target would check a send or a
- * publish in its own log. An output must pass before its input is deleted, so the same rules check it here. Thread-safe.
+ * publish in its own log. An output must pass before its input is deleted, so the same rules check it here.
+ * Thread-safe.
  */
 interface OutputTarget {
     String NO_KEY = "An output cannot have an idempotency key. It needs none, because it is sent once.";

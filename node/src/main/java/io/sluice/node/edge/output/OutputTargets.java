@@ -2,6 +2,7 @@ package io.sluice.node.edge.output;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.sluice.api.v1.Output;
 import io.sluice.node.api.access.Action;
 import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.api.call.Failures;
@@ -15,6 +16,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.queue.message.MessageValidator;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.ServiceParts;
@@ -45,14 +47,6 @@ final class OutputTargets {
     private final Cache<ResourceId, Kept> kept =
             CacheBuilder.newBuilder().maximumSize(KEPT_MAX).build();
 
-    /** A target as an output names it. */
-    record Address(boolean isTopic, String text) {
-        static Address of(io.sluice.api.v1.Output output) {
-            return new Address(
-                    output.hasTopicArn(), output.hasTopicArn() ? output.getTopicArn() : output.getQueueUrl());
-        }
-    }
-
     private record Kept(CompletableFuture<OutputTarget> target, long millis) {}
 
     OutputTargets(ServiceParts parts, QueueRouting queues, MessageValidator validator) {
@@ -66,21 +60,33 @@ final class OutputTargets {
     /**
      * Never fails: an error concerns only the entries with this target.
      *
+     * @param address any output with that target
      * @param anew true to ask the target's leader, whatever is kept
      */
-    CompletableFuture<Validated<OutputTarget>> find(ApiCall call, Address address, boolean anew) {
+    CompletableFuture<Validated<OutputTarget>> find(ApiCall call, Output address, boolean anew) {
+        ApiCall part = call.as(address.hasTopicArn() ? PUBLISH : SEND);
         return CompletableFuture.completedFuture(address)
-                .thenCompose(any -> locate(call, address))
+                .thenCompose(any -> locate(part, address))
                 .thenCompose(found -> read(found, anew))
                 .thenApply(Validated::good)
-                .exceptionally(thrown -> Validated.bad(Failures.error(thrown)));
+                .exceptionally(thrown -> {
+                    if (!anew) {
+                        AuditLog.partFailed(part, address, thrown);
+                    }
+                    return Validated.bad(Failures.error(thrown));
+                });
     }
 
-    private CompletableFuture<LocatedResource> locate(ApiCall call, Address address) {
-        OutputTarget.require(!address.text().isEmpty(), "An output needs a queue or a topic.");
-        return address.isTopic()
-                ? topics.locate(call.as(PUBLISH), address.text())
-                : queues.locate(call.as(SEND), address.text());
+    private CompletableFuture<LocatedResource> locate(ApiCall call, Output address) {
+        OutputTarget.require(!name(address).isEmpty(), "An output needs a queue or a topic.");
+        return address.hasTopicArn()
+                ? topics.locate(call, address.getTopicArn())
+                : queues.locate(call, address.getQueueUrl());
+    }
+
+    /** The target as the sender has written it. */
+    static String name(Output output) {
+        return output.hasTopicArn() ? output.getTopicArn() : output.getQueueUrl();
     }
 
     private CompletableFuture<OutputTarget> read(LocatedResource resource, boolean anew) {

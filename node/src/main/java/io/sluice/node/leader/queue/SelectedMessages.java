@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * The messages found so far for one step of a selective move. Messages in flight are included, because the move must
- * record that it skipped them, but only the others count towards the number to move. So the search continues until it has enough of those or as many as fit one command.
+ * record that it skipped them, but only the others count towards the number to move. So the search continues until it
+ * has enough of those or as many as fit one command.
  *
  * @param visible number of found messages that are not in flight
  */

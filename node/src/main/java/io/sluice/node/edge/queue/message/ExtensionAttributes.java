@@ -64,7 +64,7 @@ public record ExtensionAttributes(
                         .map(
                                 name -> QueueErrors.invalid(
                                         "The message attribute " + name
-                                                + " would have no effect. Give the queue the attribute Extensions=true, or leave it out."))
+                                                + " would have no effect." + " Give the queue the attribute Extensions=true, or leave it out."))
                         .orElse(null);
     }
 

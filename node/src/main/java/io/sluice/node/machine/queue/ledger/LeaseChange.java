@@ -13,8 +13,8 @@ public record LeaseChange(long dueMillis, MessageHistory history, String reason)
     private static final String PIPE = "pipe:";
 
     /**
-     * With a retry policy, a failure ends the lease now, and the policy tells when the message comes again. But a time that
-     * its consumer has set stays.
+     * With a retry policy, a failure ends the lease now, and the policy tells when the message comes again. But a time
+     * that its consumer has set stays.
      *
      * @param dueMillis when the lease ends so far
      */

@@ -131,8 +131,8 @@ public final class SelectiveMoveStep {
     }
 
     /**
-     * An undo and a deletion must not wait for the end of a delay, because consumers would get the message first. A move
-     * would end the delay, so it takes only a message that waits for a retry.
+     * An undo and a deletion must not wait for the end of a delay, because consumers would get the message first. A
+     * move would end the delay, so it takes only a message that waits for a retry.
      */
     private boolean takesDelayed(long sequence, MoveRow row) {
         return (undoes(row) && context.moment().format() >= Format.UNDO_OF_DELAYED)
