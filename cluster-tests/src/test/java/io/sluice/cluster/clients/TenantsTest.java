@@ -7,13 +7,17 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.sluice.api.v1.DiscardMessagesRequest;
 import io.sluice.api.v1.ListSubscriptionsRequest;
+import io.sluice.api.v1.MessageSelection;
 import io.sluice.api.v1.PutResourcePolicyRequest;
+import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscriptionSummary;
 import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.OutgoingMessage;
+import io.sluice.client.ReceiveOptions;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StreamConsumerOptions;
@@ -22,12 +26,15 @@ import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.SharedCluster;
+import io.sluice.cluster.harness.Topics;
+import io.sluice.cluster.outputs.Outputs;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +139,54 @@ final class TenantsTest {
         awaitAudit("refused", key.keyId(), "UNAUTHENTICATED");
         awaitAudit("x\\\"\\nforged");
         assertThat(logs()).doesNotContain("a private body", key.secret(), "a-guess", "\nforged");
+    }
+
+    @Test
+    void anOutputNeedsThePermissionOfItsTarget() {
+        String input = first.queues().createQueue("steps");
+        String open = second.queues()
+                .createQueue("steps-open", Map.of("Policy", policy("Allow", "sqs:SendMessage", "*")), Map.of());
+        String closed = second.queues().createQueue("steps-closed");
+        String topic = first.topics()
+                .createTopic("steps-denied", Map.of("Policy", policy("Deny", "sns:Publish", "*")), Map.of());
+        first.queues().send(input, OutgoingMessage.of("order"));
+        String receipt = first.queues()
+                .receive(input, new ReceiveOptions(1, Duration.ZERO, null, List.of(), List.of()))
+                .getFirst()
+                .receipt();
+        var method = QueueServiceGrpc.getDeleteAndSendMethod();
+
+        for (var output : List.of(Outputs.toQueue(closed, "x"), Outputs.toTopic(topic, "x"))) {
+            assertThatThrownBy(() -> first.services().call(method, Outputs.request(input, receipt, output)))
+                    .hasMessageContaining("not authorized");
+        }
+        assertThatThrownBy(() ->
+                        second.services().call(method, Outputs.request(input, receipt, Outputs.toQueue(open, "x"))))
+                .hasMessageContaining("sqs:deletemessage");
+        first.services().call(method, Outputs.request(input, receipt, Outputs.toQueue(open, "x")));
+
+        awaitAudit("refused", "sqs:SendMessage", key.keyId(), closed);
+        Awaitility.await().atMost(Cluster.HEALTHY_WITHIN).until(() -> Topics.depth(second, open) == 1);
+        assertThat(Topics.depth(second, closed)).isZero();
+    }
+
+    @Test
+    void deletingByExpressionNeedsAPermissionOfItsOwn() {
+        String queue = first.queues().createQueue("chosen");
+        var request = DiscardMessagesRequest.newBuilder()
+                .setQueueUrl(queue)
+                .setSelection(MessageSelection.newBuilder().setExpression("true"))
+                .build();
+        var method = QueueServiceGrpc.getDiscardMessagesMethod();
+List<String> ofAWorker = List.of("sqs:ReceiveMessage", "sqs:DeleteMessage*", "sqs:MoveMessages");
+        try (SluiceClient worker = AccessKeys.client(cluster, AccessKeys.create(cluster, FIRST, ofAWorker))) {
+            assertThatThrownBy(() -> worker.services().call(method, request)).hasMessageContaining("sqs:discardmessages"); }
+first.queues().setAttributes(queue, Map.of("Policy", policy("Allow", "sqs:*", "*")));
+assertThatThrownBy(() -> second.services().call(method, request)).hasMessageContaining("sqs:discardmessages");
+
+        first.services().call(method, request);
+
+        awaitAudit("sqs:DiscardMessages", key.keyId(), queue, "OK");
     }
 
     private List<String> listed() {

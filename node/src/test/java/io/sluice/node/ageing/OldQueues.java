@@ -15,13 +15,20 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.Output;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.queue.Deletion;
 import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupState;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Rate;
+import io.sluice.node.model.queue.RetryPolicy;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import io.sluice.node.model.quota.SizePosition;
 import io.sluice.node.state.TableId;
 import java.time.Duration;
@@ -84,6 +91,7 @@ final class OldQueues {
                 tablet.apply(new QueueCommand.StartMove(QUEUE, Optional.of(to), 0, Optional.empty(), Optional.empty()));
                 tablet.pass(SECOND);
             }),
+            new Event("a deletion by expression", OldQueues::deleteTheNewest),
             RELOCATION,
             Event.of("a purge", new QueueCommand.Purge(QUEUE, false), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES),
             Event.of("a deletion", new TabletCommand.DropResource(QUEUE), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES));
@@ -128,6 +136,12 @@ final class OldQueues {
                     send(tablet, QUEUE, size, number -> message(number, ""));
                     receiveAll(tablet, QUEUE, size, HOUR_MILLIS);
                 }),
+                state("failed messages under a retry policy", (tablet, size) -> {
+                    create(tablet, QUEUE, "RetryPolicy", new RetryPolicy(900, 43_200).text());
+                    send(tablet, QUEUE, size, number -> message(number, ""));
+                    receiveAll(tablet, QUEUE, size, HOUR_MILLIS);
+                }),
+                state("outputs for a tablet that is down", OldQueues::fillOutputs),
                 state("traced dead letters", OldQueues::fillDeadLetters),
                 state("tenants", (tablet, size) -> {
                     create(tablet, QUEUE);
@@ -218,6 +232,37 @@ final class OldQueues {
         for (int received = 0; received < groups; received += 100) {
             var leased = (QueueReply.Received) tablet.apply(receive(QUEUE, 100));
             tablet.apply(new QueueCommand.Delete(QUEUE, leased.receipts()));
+        }
+    }
+
+    private static void fillOutputs(AgeingTablet tablet, int size) {
+        create(tablet, QUEUE); send(tablet, QUEUE, 4 * size, number -> message(number, "")); var target = new Output.Target(REMOTE, AgeingTablet.ELSEWHERE, ResourceKind.QUEUE, "account", "remote");
+        var output =
+                new Output(target, BODY, "", "", OptionalLong.empty(), OptionalLong.empty(), Limits.PRIORITY_DEFAULT);
+        for (int deleted = 0; deleted < size / 2; deleted += 50) {
+            var leased = (QueueReply.Received) tablet.apply(receive(QUEUE, 50));
+            tablet.apply(new QueueCommand.DeleteAndSend(
+                    QUEUE,
+                    leased.receipts().stream()
+                            .map(receipt -> Deletion.of(receipt, List.of(output)))
+                            .toList(),
+                    false));
+        }
+    }
+
+    /** The newest message is as far as can be from those that were received. */
+    private static void deleteTheNewest(AgeingTablet tablet) {
+        var all = new QueueQuery.Browse(
+                QUEUE, BrowseFilter.ALL, BrowseCursor.START, OptionalLong.of(1), 1, 1 << 20, 1_000);
+        var newest = (QueueReply.Browsed) tablet.ask(all);
+        tablet.apply(new QueueCommand.StartMove(
+                QUEUE, Optional.empty(), 0, Optional.of(BrowseFilter.ALL), Optional.empty(), true, Optional.empty()));
+        tablet.pass(SECOND);
+        List<Long> sequences =
+                newest.messages().stream().map(BrowseEntry::sequence).toList();
+        var step = new QueueCommand.MoveSelected(QUEUE, 1, BrowseCursor.START, sequences, newest.next(), false, 1);
+        for (int steps = 0; tablet.apply(step) instanceof QueueReply.NotReached; steps++) {
+            assertThat(steps).isLessThan(AgeingTablet.STEPS_MAX);
         }
     }
 

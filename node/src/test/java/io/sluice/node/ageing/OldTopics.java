@@ -30,6 +30,7 @@ import io.sluice.node.state.topic.TopicStateRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -73,6 +74,7 @@ final class OldTopics {
                                 Event.of("no archive", new TopicCommand.Configure(TOPIC, TopicSettings.ARCHIVE, "")),
                                 DELETION),
                         QUERIES),
+                keys(),
                 new OldState(
                         "undelivered messages",
                         OldTopics::fillUndelivered,
@@ -118,7 +120,16 @@ final class OldTopics {
                         QUERIES));
     }
 
-    /** The subscription changes meanwhile, so its former versions pile up too. */
+    private static OldState keys() {
+TableId[] tables = {TableId.SEND_KEYS, TableId.SEND_KEYS_DUE};
+return new OldState("idempotency keys of a topic", (tablet, size) -> { create(tablet, TOPIC);
+inBatches(size, OldTopics::withKey, messages -> tablet.apply(new TopicCommand.Publish(TOPIC, messages))); },
+List.of(Event.twoWeeks(tables), Event.of("a deletion", new TabletCommand.DropResource(TOPIC), tables)), QUERIES); }
+
+private static Publication withKey(int number) { var key = new Publication.Key("key" + number, OptionalLong.empty(), BODY);
+return new Publication(BODY, BODY.size(), "", "", false, Optional.of(key)); }
+
+/** The subscription changes meanwhile, so its former versions pile up too. */
     private static void fillUndelivered(AgeingTablet tablet, int size) {
         create(tablet, TOPIC);
         tablet.apply(subscribe(Subscriber.QUEUE, 0));

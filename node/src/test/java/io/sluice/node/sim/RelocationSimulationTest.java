@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Queues that change tablets (ADR 0041), and their outputs (ADR 0042); {@code -Dsim.relocations=N} runs so many seeds. */
+/**
+ * Queues that change tablets (ADR 0041), and their outputs (ADR 0042); {@code -Dsim.relocations=N} runs so many seeds.
+ */
 @Tag("seeded")
 final class RelocationSimulationTest {
     private static final int SEEDS = 40;

@@ -80,24 +80,23 @@ final class ExtensionsTest {
 
     @Test
     void otherQueuesStayAsStrictAsAws() {
-        send(message("plain", "sluice.priority=none", "sluice.idempotencyKey=k"));
+        send(message("plain", "sluice.unknown=none"));
 
-        assertThat(sent()).singleElement().extracting(Outgoing::key).isEqualTo(Optional.empty());
+assertThatThrownBy(() -> send(message("plain", "sluice.priority=9"))).hasMessageContaining("Extensions=true");
         assertThatThrownBy(() -> send(message("plain").setDelaySeconds(901))).hasMessageContaining("<= 900");
         assertThatThrownBy(() -> send(withTen(message("plain", "traceparent=t"))))
                 .hasMessageContaining("[11]");
     }
 
     @Test
-    void theSwitchHoldsForTheVeryNextSend() {
-        send(message("plain", "sluice.idempotencyKey=k"));
+    void theSwitchHoldsForTheVeryNextSend() { assertThatThrownBy(() -> send(message("plain", "sluice.idempotencyKey=k"))).hasMessageContaining("no effect");
         var unused = api.queues.setQueueAttributes(SetQueueAttributesRequest.newBuilder()
                 .setQueueUrl("plain")
                 .putAttributes("Extensions", "true")
                 .build());
         send(message("plain", "sluice.idempotencyKey=k"));
 
-        assertThat(sent()).extracting(message -> message.key().isPresent()).containsExactly(false, true);
+        assertThat(sent()).extracting(message -> message.key().isPresent()).containsExactly(true);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class RedriveOperationsTest {
                 () -> redrive(request -> request.setDestinationQueueUrl("dead")),
                 Status.Code.INVALID_ARGUMENT,
                 "InvalidParameterValue",
-                "Dead letters cannot be moved to the queue that they are in.");
+                "Messages cannot be moved to the queue that they are in.");
         assertFails(
                 () -> redrive(request -> request.setDestinationQueueUrl("steps.fifo")),
                 Status.Code.INVALID_ARGUMENT,
