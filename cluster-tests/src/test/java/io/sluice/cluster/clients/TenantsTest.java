@@ -178,11 +178,13 @@ final class TenantsTest {
                 .setSelection(MessageSelection.newBuilder().setExpression("true"))
                 .build();
         var method = QueueServiceGrpc.getDiscardMessagesMethod();
-List<String> ofAWorker = List.of("sqs:ReceiveMessage", "sqs:DeleteMessage*", "sqs:MoveMessages");
+        List<String> ofAWorker = List.of("sqs:ReceiveMessage", "sqs:DeleteMessage*", "sqs:MoveMessages");
         try (SluiceClient worker = AccessKeys.client(cluster, AccessKeys.create(cluster, FIRST, ofAWorker))) {
-            assertThatThrownBy(() -> worker.services().call(method, request)).hasMessageContaining("sqs:discardmessages"); }
-first.queues().setAttributes(queue, Map.of("Policy", policy("Allow", "sqs:*", "*")));
-assertThatThrownBy(() -> second.services().call(method, request)).hasMessageContaining("sqs:discardmessages");
+            assertThatThrownBy(() -> worker.services().call(method, request))
+                    .hasMessageContaining("sqs:discardmessages");
+        }
+        first.queues().setAttributes(queue, Map.of("Policy", policy("Allow", "sqs:*", "*")));
+        assertThatThrownBy(() -> second.services().call(method, request)).hasMessageContaining("sqs:discardmessages");
 
         first.services().call(method, request);
 

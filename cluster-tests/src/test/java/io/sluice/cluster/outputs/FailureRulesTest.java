@@ -87,7 +87,8 @@ final class FailureRulesTest {
                 .isEqualTo("no address in order #");
         api.call(
                 "Queue/RedriveDeadLetters",
-                "{queueUrl: 'reject-dead'," + " selection: {reasons: ['no address in order #'], expression: 'reason.endsWith(\"17\")'}}");
+                "{queueUrl: 'reject-dead',"
+                        + " selection: {reasons: ['no address in order #'], expression: 'reason.endsWith(\"17\")'}}");
 
         Message again = node.queues(Cluster.HEALTHY_WITHIN)
                 .receiveMessage(Requests.receive(url, 20).build())

@@ -236,7 +236,9 @@ final class OldQueues {
     }
 
     private static void fillOutputs(AgeingTablet tablet, int size) {
-        create(tablet, QUEUE); send(tablet, QUEUE, 4 * size, number -> message(number, "")); var target = new Output.Target(REMOTE, AgeingTablet.ELSEWHERE, ResourceKind.QUEUE, "account", "remote");
+        create(tablet, QUEUE);
+        send(tablet, QUEUE, 4 * size, number -> message(number, ""));
+        var target = new Output.Target(REMOTE, AgeingTablet.ELSEWHERE, ResourceKind.QUEUE, "account", "remote");
         var output =
                 new Output(target, BODY, "", "", OptionalLong.empty(), OptionalLong.empty(), Limits.PRIORITY_DEFAULT);
         for (int deleted = 0; deleted < size / 2; deleted += 50) {

@@ -121,15 +121,26 @@ final class OldTopics {
     }
 
     private static OldState keys() {
-TableId[] tables = {TableId.SEND_KEYS, TableId.SEND_KEYS_DUE};
-return new OldState("idempotency keys of a topic", (tablet, size) -> { create(tablet, TOPIC);
-inBatches(size, OldTopics::withKey, messages -> tablet.apply(new TopicCommand.Publish(TOPIC, messages))); },
-List.of(Event.twoWeeks(tables), Event.of("a deletion", new TabletCommand.DropResource(TOPIC), tables)), QUERIES); }
+        TableId[] tables = {TableId.SEND_KEYS, TableId.SEND_KEYS_DUE};
+        return new OldState(
+                "idempotency keys of a topic",
+                (tablet, size) -> {
+                    create(tablet, TOPIC);
+                    inBatches(
+                            size,
+                            OldTopics::withKey,
+                            messages -> tablet.apply(new TopicCommand.Publish(TOPIC, messages)));
+                },
+                List.of(Event.twoWeeks(tables), Event.of("a deletion", new TabletCommand.DropResource(TOPIC), tables)),
+                QUERIES);
+    }
 
-private static Publication withKey(int number) { var key = new Publication.Key("key" + number, OptionalLong.empty(), BODY);
-return new Publication(BODY, BODY.size(), "", "", false, Optional.of(key)); }
+    private static Publication withKey(int number) {
+        var key = new Publication.Key("key" + number, OptionalLong.empty(), BODY);
+        return new Publication(BODY, BODY.size(), "", "", false, Optional.of(key));
+    }
 
-/** The subscription changes meanwhile, so its former versions pile up too. */
+    /** The subscription changes meanwhile, so its former versions pile up too. */
     private static void fillUndelivered(AgeingTablet tablet, int size) {
         create(tablet, TOPIC);
         tablet.apply(subscribe(Subscriber.QUEUE, 0));

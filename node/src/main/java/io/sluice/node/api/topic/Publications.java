@@ -13,7 +13,6 @@ import io.sluice.node.api.message.ReservedAttributes;
 import io.sluice.node.api.message.UserAttribute;
 import io.sluice.node.api.resource.Names;
 import io.sluice.node.model.Bytes;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.record.v1.NotificationRecord;
@@ -28,8 +27,6 @@ import java.util.regex.Pattern;
 public final class Publications {
     /** Leaves room in a command for what a delivery adds. Only thousands of tiny attributes reach it. */
     public static final int ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 64 * 1024;
-
-    
 
     private static final Pattern SUBJECT = Pattern.compile("[\\t\\P{Cc}]{1,100}");
     private static final Pattern TRACE = Pattern.compile("[ -~]{1,1024}");
@@ -98,8 +95,8 @@ public final class Publications {
                 if (ReservedAttributes.EXTENSIONS.contains(name)) {
                     throw new ApiFailure(
                             ErrorShape.INVALID_PARAMETER_VALUE,
-                            "The message attribute " + name
-                                    + " would have no effect in a publish." + " It needs a send to a queue with the attribute Extensions=true.");
+                            "The message attribute " + name + " would have no effect in a publish."
+                                    + " It needs a send to a queue with the attribute Extensions=true.");
                 }
                 kept.add(attribute);
             }
@@ -129,7 +126,8 @@ public final class Publications {
                 ? OptionalLong.of(entry.getIdempotencyWindowSeconds() * 1000L)
                 : OptionalLong.empty();
         TopicErrors.require(
-                windowMillis.isEmpty() || (!name.isEmpty() && TopicAttributes.isKeyWindow(entry.getIdempotencyWindowSeconds())),
+                windowMillis.isEmpty()
+                        || (!name.isEmpty() && TopicAttributes.isKeyWindow(entry.getIdempotencyWindowSeconds())),
                 "IdempotencyWindowSeconds Reason: " + TopicAttributes.WINDOW_RULE + ", and needs an idempotency key");
         if (name.isEmpty()) {
             return Optional.empty();
@@ -153,8 +151,6 @@ public final class Publications {
                 entry.getMessageStructureBytes().toByteArray());
         return Optional.of(new Publication.Key(name, windowMillis, new Bytes(content)));
     }
-
-    
 
     private static void checkIds(PublishBatchRequestEntry entry, boolean fifo) {
         TopicErrors.require(

@@ -1,13 +1,12 @@
 package io.sluice.node.api.topic;
 
-import io.sluice.node.model.Limits;
-
 import io.sluice.node.api.message.JsonObjects;
 import io.sluice.node.api.message.MessageText;
 import io.sluice.node.api.message.Notifications;
 import io.sluice.node.api.resource.CanonicalPolicy;
 import io.sluice.node.api.resource.PolicySyntax;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.topic.TopicSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -32,7 +31,7 @@ public final class TopicAttributes {
     private static final int SIZE_BYTES_MIN = 1024;
     public static final int VALUE_BYTES_MAX = 30_720;
     static final String WINDOW_RULE = "it must be a whole number of seconds from 1 to 604800";
-private static final int DISPLAY_NAME_CHARS_MAX = 100;
+    private static final int DISPLAY_NAME_CHARS_MAX = 100;
     private static final String FEEDBACK = "(HTTP|Firehose|Lambda|Application|SQS)";
     private static final Set<String> FIFO_ONLY =
             Set.of(TopicSettings.CONTENT_DEDUPLICATION, TopicSettings.THROUGHPUT_SCOPE);
@@ -136,12 +135,13 @@ private static final int DISPLAY_NAME_CHARS_MAX = 100;
         return value;
     }
 
-    static boolean isKeyWindow(int seconds) { return seconds >= 1 && seconds <= Limits.KEY_WINDOW_MILLIS_MAX / 1000; }
+    static boolean isKeyWindow(int seconds) {
+        return seconds >= 1 && seconds <= Limits.KEY_WINDOW_MILLIS_MAX / 1000;
+    }
 
-private static String keyWindow(String value) {
+    private static String keyWindow(String value) {
         TopicErrors.require(
-                value.isEmpty()
-                        || (value.matches("[1-9][0-9]{0,8}") && isKeyWindow(Integer.parseInt(value))),
+                value.isEmpty() || (value.matches("[1-9][0-9]{0,8}") && isKeyWindow(Integer.parseInt(value))),
                 TopicSettings.KEY_WINDOW + ": " + WINDOW_RULE);
         return value;
     }

@@ -46,7 +46,11 @@ final class ContractShapesTest {
             "GetDelivery",
             "ListDeadLetterGroups",
             "RedriveDeadLetters",
-            "DeleteAndSend", "DeleteAndSendBatch", "MoveMessages", "DiscardMessages", "UndoRedrive");
+            "DeleteAndSend",
+            "DeleteAndSendBatch",
+            "MoveMessages",
+            "DiscardMessages",
+            "UndoRedrive");
 
     /** Members of ours, in what any operation takes. */
     private static final Set<String> OWN_MEMBERS = Set.of(
@@ -57,7 +61,8 @@ final class ContractShapesTest {
             "consumer_name",
             "stop_group_at_failure",
             "reason",
-            "with_placement", "reject",
+            "with_placement",
+            "reject",
             "priority");
 
     /** The same, in what any operation gives. */
@@ -69,7 +74,10 @@ final class ContractShapesTest {
             "redrive_handle",
             "scanned",
             "target_queues",
-            "left_behind", "discards", "expression", "first_message_id",
+            "left_behind",
+            "discards",
+            "expression",
+            "first_message_id",
             "placement",
             "max_entries");
 

@@ -82,14 +82,16 @@ final class ExtensionsTest {
     void otherQueuesStayAsStrictAsAws() {
         send(message("plain", "sluice.unknown=none"));
 
-assertThatThrownBy(() -> send(message("plain", "sluice.priority=9"))).hasMessageContaining("Extensions=true");
+        assertThatThrownBy(() -> send(message("plain", "sluice.priority=9"))).hasMessageContaining("Extensions=true");
         assertThatThrownBy(() -> send(message("plain").setDelaySeconds(901))).hasMessageContaining("<= 900");
         assertThatThrownBy(() -> send(withTen(message("plain", "traceparent=t"))))
                 .hasMessageContaining("[11]");
     }
 
     @Test
-    void theSwitchHoldsForTheVeryNextSend() { assertThatThrownBy(() -> send(message("plain", "sluice.idempotencyKey=k"))).hasMessageContaining("no effect");
+    void theSwitchHoldsForTheVeryNextSend() {
+        assertThatThrownBy(() -> send(message("plain", "sluice.idempotencyKey=k")))
+                .hasMessageContaining("no effect");
         var unused = api.queues.setQueueAttributes(SetQueueAttributesRequest.newBuilder()
                 .setQueueUrl("plain")
                 .putAttributes("Extensions", "true")

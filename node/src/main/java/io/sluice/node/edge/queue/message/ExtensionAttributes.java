@@ -61,10 +61,8 @@ public record ExtensionAttributes(
                 : ReservedAttributes.EXTENSIONS.stream()
                         .filter(attributes::containsKey)
                         .findFirst()
-                        .map(
-                                name -> QueueErrors.invalid(
-                                        "The message attribute " + name
-                                                + " would have no effect." + " Give the queue the attribute Extensions=true, or leave it out."))
+                        .map(name -> QueueErrors.invalid("The message attribute " + name + " would have no effect."
+                                + " Give the queue the attribute Extensions=true, or leave it out."))
                         .orElse(null);
     }
 
