@@ -36,8 +36,8 @@ final class OutputTargets {
     private static final int KEPT_MAX = 10_000;
     private static final long KEPT_MILLIS = 1_000;
 
-    /** Enough for an election, and leaves the other entries of a request time for their command. */
-    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Enough for an election, and below the 5 s after which a worker takes its node for silent and leaves it. */
+    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final ServiceParts parts;
     private final QueueRouting queues;

@@ -97,6 +97,7 @@ public final class RetriedCommand {
         Throwable cause = Failures.cause(thrown == null ? new IllegalStateException("no reply") : thrown);
         boolean retryable = cause instanceof ProposeFailure failure
                 && !endsPoll(failure)
+                && !mustBeTold(failure)
                 && System.nanoTime() - startNanos < GIVE_UP_NANOS;
         if (!retryable || !scheduled()) {
             result.completeExceptionally(cause);
@@ -109,6 +110,13 @@ public final class RetriedCommand {
      */
     private boolean endsPoll(ProposeFailure failure) {
         return waitMillis.isPresent() && failure.kind() == ProposeFailure.Kind.CUT_OFF;
+    }
+
+    /** This can last for long. A worker sends its outputs again itself, and can log why they wait. */
+    private boolean mustBeTold(ProposeFailure failure) {
+        return command instanceof QueueCommand.DeleteAndSend
+                && (failure.kind() == ProposeFailure.Kind.NOT_UNDERSTOOD
+                        || failure.kind() == ProposeFailure.Kind.DISK_FULL);
     }
 
     private boolean scheduled() {
