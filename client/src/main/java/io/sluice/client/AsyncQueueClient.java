@@ -3,6 +3,7 @@ package io.sluice.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -124,6 +125,12 @@ public final class AsyncQueueClient {
     /** See {@link QueueClient#deleteBatch}. */
     public CompletableFuture<BatchResult<Done>> deleteBatch(String queue, List<String> receipts) {
         return messages.deleteBatch(queue, receipts).future(callbacks);
+    }
+
+    /** See {@link QueueClient#deleteAndSendBatch}. */
+    public CompletableFuture<BatchResult<Done>> deleteAndSendBatch(
+            String queue, SequencedMap<String, List<Output>> outputsByReceipt) {
+        return messages.deleteAndSendBatch(queue, outputsByReceipt).future(callbacks);
     }
 
     /** See {@link QueueClient#changeVisibility}. */

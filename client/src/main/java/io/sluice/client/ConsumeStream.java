@@ -3,6 +3,7 @@ package io.sluice.client;
 import io.sluice.api.v1.BatchResultErrorEntry;
 import io.sluice.api.v1.ConsumeAcknowledge;
 import io.sluice.api.v1.ConsumeCredit;
+import io.sluice.api.v1.ConsumeDeleteAndSend;
 import io.sluice.api.v1.ConsumeExtend;
 import io.sluice.api.v1.ConsumeFinish;
 import io.sluice.api.v1.ConsumeHeartbeat;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * A stream of messages from one node. Acknowledge, extend and release take 1 to 100 receipts and a tag chosen by the
@@ -27,6 +29,9 @@ import java.util.Map;
  * the stream has ended are dropped. Thread-safe.
  */
 public final class ConsumeStream implements AutoCloseable {
+    /** How a node of 0.4.0 ends a stream at {@link #deleteAndSend}. */
+    private static final String UNKNOWN_STEP = "A step of the stream has no content.";
+
     private final OpenStream<ConsumeRequest, ConsumeResponse> stream;
 
     private ConsumeStream(OpenStream<ConsumeRequest, ConsumeResponse> stream) {
@@ -74,6 +79,15 @@ public final class ConsumeStream implements AutoCloseable {
                 .build());
     }
 
+    /** See {@link QueueClient#deleteAndSendBatch}. The stream still holds a message whose entry has failed. */
+    public void deleteAndSend(SequencedMap<String, List<Output>> outputsByReceipt, long tag) {
+        stream.send(ConsumeRequest.newBuilder()
+                .setDeleteAndSend(ConsumeDeleteAndSend.newBuilder()
+                        .addAllEntries(Wire.outputEntries(outputsByReceipt))
+                        .setTag(tag))
+                .build());
+    }
+
     /** Extends the visibility timeout to 1 s to 12 h from now. */
     public void extend(List<String> receipts, Duration visibility, long tag) {
         stream.send(ConsumeRequest.newBuilder()
@@ -95,13 +109,29 @@ public final class ConsumeStream implements AutoCloseable {
      * @param reason what went wrong, up to 256 characters; shown in traces and dead letters
      */
     public void release(List<String> receipts, Duration visibility, long tag, String reason) {
-        stream.send(ConsumeRequest.newBuilder()
-                .setRelease(ConsumeRelease.newBuilder()
-                        .setReason(reason)
-                        .addAllReceiptHandles(receipts)
-                        .setVisibilityTimeout(Wire.seconds(visibility))
-                        .setTag(tag))
-                .build());
+        send(releaseOf(receipts, visibility, tag, reason));
+    }
+
+    /** Like a release, but the queue's RetryPolicy replaces the delay, if it has one. */
+    public void fail(List<String> receipts, Duration defaultDelay, long tag, String reason) {
+        send(releaseOf(receipts, defaultDelay, tag, reason).setDefaultDelay(true));
+    }
+
+    /** Makes messages dead letters at once. Without a dead-letter queue this is like {@link #fail}. */
+    public void reject(List<String> receipts, Duration defaultDelay, long tag, String reason) {
+        send(releaseOf(receipts, defaultDelay, tag, reason).setReject(true));
+    }
+
+    private static ConsumeRelease.Builder releaseOf(List<String> receipts, Duration delay, long tag, String reason) {
+        return ConsumeRelease.newBuilder()
+                .setReason(reason)
+                .addAllReceiptHandles(receipts)
+                .setVisibilityTimeout(Wire.seconds(delay))
+                .setTag(tag);
+    }
+
+    private void send(ConsumeRelease.Builder release) {
+        stream.send(ConsumeRequest.newBuilder().setRelease(release).build());
     }
 
     /** Returns messages that no handler has seen. They become visible at once, and this receive does not count. */
@@ -176,7 +206,12 @@ public final class ConsumeStream implements AutoCloseable {
 
         @Override
         public void ended(CallFailure reason) {
-            listener.ended(Pending.translate(reason));
+            SluiceException error = Pending.translate(reason);
+            listener.ended(
+                    UNKNOWN_STEP.equals(error.getMessage())
+                            ? new SluiceException.Rejected(
+                                    "UnsupportedOperation", "the node is too old for outputs; upgrade the cluster")
+                            : error);
         }
     }
 }

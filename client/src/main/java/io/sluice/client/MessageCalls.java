@@ -5,6 +5,7 @@ import io.sluice.api.v1.ChangeMessageVisibilityBatchRequest;
 import io.sluice.api.v1.ChangeMessageVisibilityBatchRequestEntry;
 import io.sluice.api.v1.ChangeMessageVisibilityBatchResultEntry;
 import io.sluice.api.v1.ChangeMessageVisibilityRequest;
+import io.sluice.api.v1.DeleteAndSendBatchRequest;
 import io.sluice.api.v1.DeleteMessageBatchRequest;
 import io.sluice.api.v1.DeleteMessageBatchRequestEntry;
 import io.sluice.api.v1.DeleteMessageBatchResultEntry;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -138,6 +140,20 @@ final class MessageCalls {
                 response -> done(
                         response.getSuccessfulList().stream().map(DeleteMessageBatchResultEntry::getId),
                         response.getFailedList()));
+    }
+
+    Pending<?, BatchResult<Done>> deleteAndSendBatch(
+            String queue, SequencedMap<String, List<Output>> outputsByReceipt) {
+        DeleteAndSendBatchRequest request = DeleteAndSendBatchRequest.newBuilder()
+                .setQueueUrl(queue)
+                .addAllEntries(Wire.outputEntries(outputsByReceipt))
+                .setRequestId(calls.requestId())
+                .build();
+        return calls.call(
+                QueueServiceGrpc.getDeleteAndSendBatchMethod(),
+                request,
+                queue,
+                response -> done(response.getSuccessfulList().stream(), response.getFailedList()));
     }
 
     Pending<?, Done> changeVisibility(String queue, VisibilityChange change) {

@@ -105,6 +105,10 @@ public record OutgoingMessage(
 
     /** Size in bytes as counted towards the size limits: body and attributes in UTF-8. */
     public int sizeBytes() {
+        return sizeBytes(body, attributes);
+    }
+
+    static int sizeBytes(String body, Map<String, MessageAttribute> attributes) {
         int bytes = body.getBytes(StandardCharsets.UTF_8).length;
         for (Map.Entry<String, MessageAttribute> attribute : attributes.entrySet()) {
             bytes += attribute.getKey().getBytes(StandardCharsets.UTF_8).length

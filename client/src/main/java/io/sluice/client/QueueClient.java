@@ -4,6 +4,7 @@ import io.sluice.client.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
@@ -149,6 +150,14 @@ public final class QueueClient {
     /** Deletes 1 to 100 received messages. */
     public BatchResult<Done> deleteBatch(String queue, List<String> receipts) {
         return messages.deleteBatch(queue, receipts).await();
+    }
+
+    /**
+     * Deletes 1 to 100 messages and sends their outputs: up to 10 for each, and 100 of 1 MiB in all. An entry does both
+     * or neither. Send it again if its failure is not the sender's fault.
+     */
+    public BatchResult<Done> deleteAndSendBatch(String queue, SequencedMap<String, List<Output>> outputsByReceipt) {
+        return messages.deleteAndSendBatch(queue, outputsByReceipt).await();
     }
 
     /** Sets the visibility timeout of a received message, counted from now. */

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A received message, hidden from other consumers until its visibility timeout ends.
  *
  * @param messageId unique id, the same at every receive
+ * @param firstMessageId the id before its first move or redrive, so the same for its whole life; {@code messageId} if
+ *     it was never moved
  * @param receipt handle of this receive, needed to delete the message or to change its visibility timeout
  * @param body the body as sent
  * @param md5OfBody lower-case hex MD5 of the body in UTF-8
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReceivedMessage(
         String messageId,
+        String firstMessageId,
         String receipt,
         String body,
         String md5OfBody,

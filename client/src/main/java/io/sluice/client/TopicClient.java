@@ -238,11 +238,18 @@ public final class TopicClient {
         if (!message.subject().isEmpty()) {
             request.setSubject(message.subject());
         }
+        if (message.key() != null) {
+            request.setIdempotencyKey(message.key().key());
+            Optional.ofNullable(message.key().window())
+                    .map(Wire::seconds)
+                    .ifPresent(request::setIdempotencyWindowSeconds);
+        }
         return calls.call(
                 TopicServiceGrpc.getPublishMethod(),
                 request.build(),
                 leaderKey(topic),
-                response -> new PublishedMessage(response.getMessageId(), response.getSequenceNumber()));
+                response -> new PublishedMessage(
+                        response.getMessageId(), response.getSequenceNumber(), response.getReplayed()));
     }
 
     private Pending<?, BatchResult<PublishedMessage>> batch(String topic, List<TopicMessage> messages) {
@@ -258,6 +265,12 @@ public final class TopicClient {
                     .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
                     .setMessageGroupId(message.groupId())
                     .setMessageDeduplicationId(message.deduplicationId());
+            if (message.key() != null) {
+                entry.setIdempotencyKey(message.key().key());
+                Optional.ofNullable(message.key().window())
+                        .map(Wire::seconds)
+                        .ifPresent(entry::setIdempotencyWindowSeconds);
+            }
             request.addPublishBatchRequestEntries(
                     message.subject().isEmpty() ? entry : entry.setSubject(message.subject()));
         }
@@ -266,7 +279,7 @@ public final class TopicClient {
             for (PublishBatchResultEntry entry : response.getSuccessfulList()) {
                 published.put(
                         Wire.position(entry.getId()),
-                        new PublishedMessage(entry.getMessageId(), entry.getSequenceNumber()));
+                        new PublishedMessage(entry.getMessageId(), entry.getSequenceNumber(), entry.getReplayed()));
             }
             return new BatchResult<>(published, Wire.failures(response.getFailedList()));
         });

@@ -2,6 +2,7 @@ package io.sluice.client;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.BatchResultErrorEntry;
+import io.sluice.api.v1.DeleteAndSendEntry;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.ReceiveMessageRequest;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Converts between the public types and the protobuf messages. */
 final class Wire {
@@ -74,6 +77,44 @@ final class Wire {
         return entry.build();
     }
 
+    /** The ids of the entries are their positions. */
+    static List<DeleteAndSendEntry> outputEntries(SequencedMap<String, List<Output>> outputsByReceipt) {
+        List<DeleteAndSendEntry> entries = new ArrayList<>(outputsByReceipt.size());
+        outputsByReceipt.forEach((receipt, outputs) -> entries.add(DeleteAndSendEntry.newBuilder()
+                .setId(Integer.toString(entries.size()))
+                .setReceiptHandle(receipt)
+                .addAllOutputs(outputs.stream().map(Wire::output).toList())
+                .build()));
+        return entries;
+    }
+
+    private static io.sluice.api.v1.Output output(Output given) {
+        var output = io.sluice.api.v1.Output.newBuilder().setTraceHeader(given.traceHeader());
+        switch (given) {
+            case Output.ToQueue(String queue, OutgoingMessage message) -> {
+                output.setQueueUrl(queue)
+                        .setMessageBody(message.body())
+                        .putAllMessageAttributes(attributeValues(message.attributes()))
+                        .setMessageGroupId(message.groupId())
+                        .setMessageDeduplicationId(message.deduplicationId());
+                Optional.ofNullable(message.delay()).map(Wire::seconds).ifPresent(output::setDelaySeconds);
+                Optional.ofNullable(message.timeToLive()).map(Wire::seconds).ifPresent(output::setTimeToLiveSeconds);
+                Optional.ofNullable(message.priority()).ifPresent(output::setPriority);
+            }
+            case Output.ToTopic(String topic, TopicMessage message, String _) -> {
+                output.setTopicArn(topic)
+                        .setMessageBody(message.body())
+                        .putAllMessageAttributes(attributeValues(message.attributes()))
+                        .setMessageGroupId(message.groupId())
+                        .setMessageDeduplicationId(message.deduplicationId());
+                if (!message.subject().isEmpty()) {
+                    output.setSubject(message.subject());
+                }
+            }
+        }
+        return output.build();
+    }
+
     static ReceiveMessageRequest receiveRequest(String queue, ReceiveOptions options, String requestId) {
         ReceiveMessageRequest.Builder request = ReceiveMessageRequest.newBuilder()
                 .setQueueUrl(queue)
@@ -126,6 +167,7 @@ final class Wire {
     private static ReceivedMessage received(Message message, long fencingNumber) {
         return new ReceivedMessage(
                 message.getMessageId(),
+                message.getFirstMessageId().isEmpty() ? message.getMessageId() : message.getFirstMessageId(),
                 message.getReceiptHandle(),
                 message.getBody(),
                 message.getMd5OfBody(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.client.consumer.ConsumerSettings;
 import io.sluice.client.consumer.ConsumerStats;
+import io.sluice.client.consumer.Delivery;
 import io.sluice.client.consumer.MessageHandler;
 import io.sluice.client.consumer.QueueConsumer;
 import java.lang.reflect.Executable;
@@ -82,7 +83,11 @@ final class ApiSurfaceTest {
                 QueueConsumer.class,
                 ConsumerSettings.class,
                 ConsumerStats.class,
-                MessageHandler.class
+                MessageHandler.class,
+                Delivery.class,
+                Output.class,
+                Output.ToQueue.class,
+                Output.ToTopic.class
             })
     void showsNoTransportType(Class<?> type) {
         List<String> signatures = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.sluice.client.fake;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.sluice.api.v1.ConsumeRelease;
 import io.sluice.api.v1.ConsumeStart;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.ReplicaVerdict;
@@ -36,6 +37,8 @@ public final class FakeCluster implements AutoCloseable {
     private final List<FakeNode> nodes = new CopyOnWriteArrayList<>();
     private final List<Integer> batchSizes = new CopyOnWriteArrayList<>();
     private final List<String> reasons = new CopyOnWriteArrayList<>();
+    private final List<ConsumeRelease> releases = new CopyOnWriteArrayList<>();
+    private final FakeOutputs outputs = new FakeOutputs(this);
     private final Set<String> callers = ConcurrentHashMap.newKeySet();
     private final AtomicInteger pendingSchedules = new AtomicInteger();
     private final AtomicInteger heartbeats = new AtomicInteger();
@@ -293,6 +296,20 @@ public final class FakeCluster implements AutoCloseable {
     /** Why messages were released, release by release. */
     public List<String> reasons() {
         return List.copyOf(reasons);
+    }
+
+    void release(ConsumeRelease release) {
+        releases.add(release);
+        reason(release.getReason());
+    }
+
+    /** The releases of all streams. The fake has no dead-letter queues, so a rejected message comes again. */
+    public List<ConsumeRelease> releases() {
+        return List.copyOf(releases);
+    }
+
+    public FakeOutputs outputs() {
+        return outputs;
     }
 
     void batch(int size) {

@@ -1,8 +1,10 @@
 package io.sluice.client.fake;
 
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.api.v1.BatchResultErrorEntry;
+import io.sluice.api.v1.ConsumeDeleteAndSend;
 import io.sluice.api.v1.ConsumeLeaseLost;
 import io.sluice.api.v1.ConsumeMessages;
 import io.sluice.api.v1.ConsumeOutcome;
@@ -14,6 +16,7 @@ import io.sluice.api.v1.ConsumeWithheld;
 import io.sluice.api.v1.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -55,13 +58,14 @@ final class FakeConsume implements StreamObserver<ConsumeRequest> {
                         (queue, receipt) -> queue.changeVisibility(
                                 receipt, request.getExtend().getVisibilityTimeout()));
             case RELEASE -> {
-                cluster.reason(request.getRelease().getReason());
+                cluster.release(request.getRelease());
                 settle(
                         request.getRelease().getReceiptHandlesList(),
                         request.getRelease().getTag(),
                         (queue, receipt) -> queue.changeVisibility(
                                 receipt, request.getRelease().getVisibilityTimeout()));
             }
+            case DELETE_AND_SEND -> deleteAndSend(request.getDeleteAndSend());
             case HEARTBEAT -> cluster.heartbeat();
             case FINISH -> settle(List.copyOf(leased), 0, (queue, receipt) -> queue.changeVisibility(receipt, 0));
             case STEP_NOT_SET -> throw new AssertionError("a step must be set");
@@ -155,12 +159,33 @@ final class FakeConsume implements StreamObserver<ConsumeRequest> {
                         .setSenderFault(true));
             }
         }
-        if (cluster.dropsOutcomes()) {
+        tell(outcome.setSucceeded(succeeded));
+    }
+
+    private void deleteAndSend(ConsumeDeleteAndSend step) {
+        if (start == null || over) {
             return;
         }
-        out.onNext(ConsumeResponse.newBuilder()
-                .setOutcome(outcome.setSucceeded(succeeded))
-                .build());
+        if (cluster.outputs().areUnknown()) {
+            over = true;
+            out.onError(Refusals.coded(
+                    Status.INVALID_ARGUMENT, "InvalidParameterValue", "A step of the stream has no content."));
+            return;
+        }
+        var failures = Objects.requireNonNull(cluster.with(
+                start.getQueueUrl(), queue -> cluster.outputs().deleteAndSend(queue, step.getEntriesList())));
+        ConsumeOutcome.Builder outcome = ConsumeOutcome.newBuilder().setTag(step.getTag());
+        for (int i = 0; i < failures.size(); i++) {
+            String receipt = step.getEntries(i).getReceiptHandle();
+            failures.get(i).ifPresent(failure -> outcome.addFailed(failure.setId(receipt)));
+        }
+        tell(outcome.setSucceeded(failures.size() - outcome.getFailedCount()));
+    }
+
+    private void tell(ConsumeOutcome.Builder outcome) {
+        if (!cluster.dropsOutcomes()) {
+            out.onNext(ConsumeResponse.newBuilder().setOutcome(outcome).build());
+        }
     }
 
     private synchronized void end() {

@@ -144,6 +144,10 @@ final class FakeQueue {
         return fifo() ? String.format(Locale.ROOT, "%020d", Long.parseLong(messageId.substring(2))) : "";
     }
 
+    boolean has(String receipt) {
+        return messages.containsKey(receipts.get(receipt));
+    }
+
     boolean delete(String receipt) {
         @Nullable Long sequence = receipts.get(receipt);
         if (sequence == null) {

@@ -11,6 +11,8 @@ import io.sluice.api.v1.ConsumeRequest;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.CreateQueueRequest;
 import io.sluice.api.v1.CreateQueueResponse;
+import io.sluice.api.v1.DeleteAndSendBatchRequest;
+import io.sluice.api.v1.DeleteAndSendBatchResponse;
 import io.sluice.api.v1.DeleteMessageBatchRequest;
 import io.sluice.api.v1.DeleteMessageBatchResponse;
 import io.sluice.api.v1.DeleteMessageRequest;
@@ -145,6 +147,24 @@ final class FakeQueueService extends FakeSchedules {
                 request.getQueueUrl(),
                 out,
                 queue -> messages.deleteBatch(queue, request));
+    }
+
+    @Override
+    public void deleteAndSendBatch(DeleteAndSendBatchRequest request, StreamObserver<DeleteAndSendBatchResponse> out) {
+        if (cluster.outputs().areUnknown()) {
+            super.deleteAndSendBatch(request, out);
+            return;
+        }
+        answers.answer("DeleteAndSendBatch", request.getRequestId(), request.getQueueUrl(), out, queue -> {
+            var failures = cluster.outputs().deleteAndSend(queue, request.getEntriesList());
+            DeleteAndSendBatchResponse.Builder response = DeleteAndSendBatchResponse.newBuilder();
+            for (int i = 0; i < failures.size(); i++) {
+                String id = request.getEntries(i).getId();
+                failures.get(i)
+                        .ifPresentOrElse(one -> response.addFailed(one.setId(id)), () -> response.addSuccessful(id));
+            }
+            return response.build();
+        });
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
  * @param retryDelayMax the retry delay doubles with each receive of a message, up to this; the system attribute
  *     {@code ApproximateReceiveCount} must be among those received
  * @param handlerTimeout after this a handler is interrupted and its message has failed; zero for no limit
+ * @param defaultRetryDelay whether a queue's RetryPolicy replaces the retry delay; true until {@link #withRetryDelay}
  */
 public record ConsumerSettings(
         int concurrency,
@@ -41,7 +42,8 @@ public record ConsumerSettings(
         Duration heartbeat,
         String name,
         Duration retryDelayMax,
-        Duration handlerTimeout) {
+        Duration handlerTimeout,
+        boolean defaultRetryDelay) {
 
     /** Upper bound of {@code prefetch}, which is also the maximum credit of a stream. */
     public static final int PREFETCH_MAX = 10_000;
@@ -93,7 +95,8 @@ public record ConsumerSettings(
                 /* heartbeat= */ Duration.ZERO,
                 "java-" + ProcessHandle.current().pid(),
                 RETRY_DELAY,
-                /* handlerTimeout= */ Duration.ZERO);
+                /* handlerTimeout= */ Duration.ZERO,
+                /* defaultRetryDelay= */ true);
     }
 
     /** Returns a copy with this visibility timeout. */
@@ -126,11 +129,15 @@ public record ConsumerSettings(
         return with(draft -> draft.name = newName);
     }
 
-    /** Returns a copy whose retry delay doubles from the first to the longest, which counts up to 11 h. */
+    /**
+     * Returns a copy whose retry delay doubles from the first to the longest, which counts up to 11 h. It wins over a
+     * queue's RetryPolicy.
+     */
     public ConsumerSettings withRetryDelay(Duration first, Duration longest) {
         return with(draft -> {
             draft.retryDelay = first;
             draft.retryDelayMax = longest;
+            draft.defaultRetryDelay = false;
         });
     }
 
@@ -172,7 +179,8 @@ public record ConsumerSettings(
                 draft.heartbeat,
                 draft.name,
                 draft.retryDelayMax,
-                draft.handlerTimeout);
+                draft.handlerTimeout,
+                draft.defaultRetryDelay);
     }
 
     /** Mutable copy of the settings, used by the {@code with} methods. */
@@ -186,6 +194,7 @@ public record ConsumerSettings(
         private Duration retryDelayMax;
         private Duration handlerTimeout;
         private Duration answerTimeout;
+        private boolean defaultRetryDelay;
 
         Draft(ConsumerSettings settings) {
             this.prefetch = settings.prefetch;
@@ -197,6 +206,7 @@ public record ConsumerSettings(
             this.retryDelayMax = settings.retryDelayMax;
             this.handlerTimeout = settings.handlerTimeout;
             this.answerTimeout = settings.answerTimeout;
+            this.defaultRetryDelay = settings.defaultRetryDelay;
         }
     }
 

@@ -152,14 +152,18 @@ final class Consumption {
         if (step == null) {
             return;
         }
-        warnOnceIfDenied(failed);
+        if (step.kind() != Kind.SEND) {
+            warnOnceIfDenied(failed);
+        }
         if (step.kind() == Kind.EXTEND) {
             extended(step, failed);
             return;
         }
         for (String receipt : step.receipts()) {
             BatchResult.@Nullable Failure failure = failed.get(receipt);
-            if (failure != null && !failure.senderFault() && hand.attempts(receipt) < STEP_ATTEMPTS_MAX) {
+            if (step.kind() == Kind.SEND) {
+                handling.outputsAnswered(receipt, failure);
+            } else if (failure != null && !failure.senderFault() && hand.attempts(receipt) < STEP_ATTEMPTS_MAX) {
                 steps.add(step.kind(), receipt);
             } else {
                 handling.remove(receipt);
@@ -318,7 +322,7 @@ final class Consumption {
         phase = Phase.STOPPED;
         // Send the remaining acknowledgements and releases as unary calls. If that fails, the messages are only
         // delivered again.
-        CompletableFuture<?> last = new FinalSettlements(queues.async(), queue).send(steps);
+        CompletableFuture<?> last = new FinalSettlements(queues.async(), queue).send(steps, hand);
         CompletableFuture<?> unused = last.whenComplete((done, failure) -> {
             tally.gauges(0, 0);
             stopped.complete(tally.snapshot());

@@ -20,10 +20,13 @@ final class FinalSettlements {
         this.queue = queue;
     }
 
-    CompletableFuture<?> send(StepQueue steps) {
+    CompletableFuture<?> send(StepQueue steps, LeasedMessages hand) {
         List<CompletableFuture<?>> calls = new ArrayList<>();
         while (steps.waiting(Kind.ACKNOWLEDGE) > 0) {
             calls.add(queues.deleteBatch(queue, steps.take(Kind.ACKNOWLEDGE, BATCH_MAX)));
+        }
+        for (OutputBatch batch : hand.batches(steps.take(Kind.SEND, Integer.MAX_VALUE))) {
+            calls.add(queues.deleteAndSendBatch(queue, batch.byReceipt()));
         }
         for (Kind kind : List.of(Kind.UNSEEN, Kind.RETURN, Kind.RELEASE)) {
             while (steps.waiting(kind) > 0) {

@@ -90,10 +90,14 @@ final class GroupBacklogs {
         if (group == null) {
             return List.of();
         }
-        @Nullable Deque<LeasedMessage> line = lines.remove(group);
+        @Nullable Deque<LeasedMessage> line = lines.get(group);
         if (line == null) {
             return List.of();
         }
+        if (line.getFirst().sending()) {
+            return withdraw(item); // the first cannot be given back, and later ones must still wait for its outputs
+        }
+        lines.remove(group);
         blocked -= line.size() - 1;
         line.remove(item);
         return new ArrayList<>(line);

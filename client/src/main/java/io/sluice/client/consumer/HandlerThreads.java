@@ -1,6 +1,10 @@
 package io.sluice.client.consumer;
 
+import io.sluice.client.Output;
+import io.sluice.client.consumer.HandlerResult.Failed;
 import io.sluice.client.trace.TraceContext;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -12,9 +16,6 @@ import org.slf4j.LoggerFactory;
 /** Thread pool of the message handlers. Its queue is bounded by the consumer's prefetch. */
 final class HandlerThreads {
     private static final Logger LOG = LoggerFactory.getLogger(HandlerThreads.class);
-
-    /** In code points. A node accepts reasons of up to 256 UTF-16 characters, and a code point may take two. */
-    private static final int REASON_CHARS_MAX = 128;
 
     /** So many handlers that ignore their timeout are replaced by further threads. */
     private static final int ABANDONED_MAX = 100;
@@ -39,7 +40,7 @@ final class HandlerThreads {
 
     /** Called when a handler has finished with a message. */
     interface Ending {
-        void handled(LeasedMessage item, boolean succeeded, String failure);
+        void handled(LeasedMessage item, HandlerResult result);
     }
 
     void handle(LeasedMessage item, Ending ending) {
@@ -55,26 +56,29 @@ final class HandlerThreads {
         if (!item.take(LeasedMessage.Stage.WAITING, LeasedMessage.Stage.HANDLED)) {
             return;
         }
-        boolean succeeded = false;
-        String failure = "";
+        HandlerResult result = Failed.because("");
         item.handlingBegins();
         Runnable leaveTrace =
                 TraceContext.enter(item.message().systemAttributes().getOrDefault(TraceContext.HEADER, ""));
         try {
-            handler.handle(item.message());
+            List<Output> outputs = Delivery.outputsOf(handler, item.message());
             // An interrupt by the consumer has already taken the message away. This sees those of others.
-            succeeded = !Thread.currentThread().isInterrupted();
-            failure = succeeded ? "" : "the handler was interrupted";
+            result = Thread.currentThread().isInterrupted()
+                    ? Failed.because("the handler was interrupted")
+                    : new HandlerResult.Succeeded(outputs);
+        } catch (Reject e) {
+            result = new Failed(Objects.requireNonNullElse(e.getMessage(), ""), /* rejected= */ true);
+            LOG.warn("handler rejected message {}: {}", item.message().messageId(), e.getMessage(), e.getCause());
         } catch (Exception e) {
             // Catch everything: the message returns to the queue and the thread continues.
-            failure = told(e);
+            result = Failed.because(told(e));
             LOG.warn("handler failed, message {} is given back", item.message().messageId(), e);
         } finally {
             leaveTrace.run();
             if (item.handlingEnds()) {
                 countAbandoned(-1);
             } else {
-                ending.handled(item, succeeded, failure);
+                ending.handled(item, result);
             }
         }
     }
@@ -88,16 +92,13 @@ final class HandlerThreads {
         pool.setMaximumPoolSize(threads);
     }
 
-    /** Formats an exception in one line with its type and message. */
+    /** Formats an exception with its type and message. */
     private static String told(Exception failure) {
         String message = failure.getMessage();
         String name = failure.getClass().getSimpleName().isEmpty()
                 ? failure.getClass().getName()
                 : failure.getClass().getSimpleName();
-        String line = (message == null ? name : name + ": " + message).replaceAll("\\p{Cntrl}+", " ");
-        return line.codePointCount(0, line.length()) <= REASON_CHARS_MAX
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, REASON_CHARS_MAX));
+        return message == null ? name : name + ": " + message;
     }
 
     void close() {

@@ -1,18 +1,26 @@
 package io.sluice.client.consumer;
 
+import io.sluice.client.BatchResult;
 import io.sluice.client.ReceivedMessage;
+import io.sluice.client.consumer.HandlerResult.Failed;
+import io.sluice.client.consumer.HandlerResult.Succeeded;
 import io.sluice.client.consumer.LeasedMessage.Stage;
 import io.sluice.client.consumer.Step.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Processes messages from delivery until they are acknowledged or returned: they wait for their group and for a thread,
  * are handled, or lose their lease. Runs on the consumer's event loop; handler threads only post to it.
  */
 final class Handling {
+    private static final Logger LOG = LoggerFactory.getLogger(Handling.class);
+
     private final HandlerThreads handlers;
     private final EventLoop loop;
     private final StepQueue steps;
@@ -25,6 +33,8 @@ final class Handling {
 
     /** The messages that wait or are being handled. */
     private int unfinished;
+
+    private boolean warnedOfWaitingOutputs;
 
     /**
      * Creates the state without messages.
@@ -85,8 +95,11 @@ final class Handling {
     /** Interrupts the handlers of messages whose lease is lost, because others may already have received them. */
     void lost(List<String> receipts) {
         for (String receipt : receipts) {
-            @Nullable LeasedMessage item = remove(receipt);
-            if (item != null && taken(item)) {
+            @Nullable LeasedMessage item = hand.find(receipt);
+            if (item != null && item.sending()) {
+                // The answer to its outputs decides. They may be what ended the lease, and need none to be sent once.
+                item.loseLease();
+            } else if (remove(receipt) != null && item != null && taken(item)) {
                 item.interrupt();
                 tally.leasesLost.increment();
                 lines.failed(item).forEach(this::giveBack);
@@ -109,7 +122,7 @@ final class Handling {
         for (LeasedMessage item : hand.all()) {
             if (item.abandonAfter(timeout.toNanos(), nowNanos)) {
                 handlers.countAbandoned(1);
-                handled(item, false, "the handler did not finish within " + timeout.toMillis() + " ms");
+                handled(item, Failed.because("the handler did not finish within " + timeout.toMillis() + " ms"));
             }
         }
     }
@@ -129,34 +142,89 @@ final class Handling {
     }
 
     /** May be called on any thread. */
-    private void handled(LeasedMessage item, boolean succeeded, String failure) {
+    private void handled(LeasedMessage item, HandlerResult result) {
         loop.post(() -> {
-            if (!finish(item, Stage.HANDLED)) {
+            boolean sends = result instanceof Succeeded(var outputs) && !outputs.isEmpty();
+            if (!item.take(Stage.HANDLED, sends ? Stage.SENDING : Stage.SETTLING)) {
                 return;
             }
-            item.failed(failure);
-            if (succeeded) {
-                prefetch.succeeded();
-            } else {
-                tally.failedHandlings.increment();
-                lines.returning(item);
+            unfinished--;
+            switch (result) {
+                case Succeeded(var outputs)
+                when sends -> {
+                    item.send(new PendingOutputs(outputs, System.nanoTime()));
+                    steps.add(Kind.SEND, item.receipt());
+                }
+                case Succeeded _ -> {
+                    steps.add(Kind.ACKNOWLEDGE, item.receipt());
+                    goOn(item);
+                }
+                case Failed failure -> fail(item, failure);
             }
-            steps.add(succeeded ? Kind.ACKNOWLEDGE : Kind.RELEASE, item.receipt());
-            goOn(item, succeeded);
             flush.run();
         });
     }
 
-    /** Handles the next message of the group, or returns the later ones if this one failed. */
-    private void goOn(LeasedMessage item, boolean succeeded) {
-        if (succeeded) {
-            @Nullable LeasedMessage next = lines.succeeded(item);
-            if (next != null && running.getAsBoolean()) {
-                handlers.handle(next, this::handled);
-            }
-        } else {
-            lines.failed(item).forEach(this::giveBack);
+    /**
+     * Takes a node's answer for a message that is sending.
+     *
+     * @param failure null if the message is deleted and its outputs are stored
+     */
+    void outputsAnswered(String receipt, BatchResult.@Nullable Failure failure) {
+        LeasedMessage item = Objects.requireNonNull(hand.find(receipt));
+        if (failure != null && !failure.senderFault()) {
+            sendAgain(item, failure);
+            return;
         }
+        item.take(Stage.SENDING, Stage.SETTLING);
+        if (failure == null) {
+            warnedOfWaitingOutputs = false;
+            remove(receipt);
+            tally.settled(Kind.ACKNOWLEDGE, true);
+            goOn(item);
+        } else if (failure.code().endsWith("MessageNotInflight")) {
+            // Another consumer has or had the message, or an earlier request whose answer was lost has deleted it.
+            remove(receipt);
+            tally.leasesLost.increment();
+            lines.failed(item).forEach(this::giveBack);
+        } else {
+            LOG.warn(
+                    "outputs refused, message {} is given back: {}",
+                    item.message().messageId(),
+                    failure.message());
+            fail(item, Failed.because(failure.message()));
+        }
+    }
+
+    private void sendAgain(LeasedMessage item, BatchResult.Failure failure) {
+        if (!warnedOfWaitingOutputs) {
+            warnedOfWaitingOutputs = true;
+            LOG.warn("outputs wait, and are sent again: {}", failure.message());
+        }
+        item.outputs().backOff(System.nanoTime());
+        steps.add(Kind.SEND, item.receipt());
+    }
+
+    /** Handles the next message of the message group, after this one has succeeded. */
+    private void goOn(LeasedMessage item) {
+        prefetch.succeeded();
+        @Nullable LeasedMessage next = lines.succeeded(item);
+        if (next != null && running.getAsBoolean()) {
+            handlers.handle(next, this::handled);
+        }
+    }
+
+    /** Returns a message to the queue, and the later ones of its message group. */
+    private void fail(LeasedMessage item, Failed failure) {
+        item.failed(failure);
+        tally.failedHandlings.increment();
+        if (item.leaseLost()) {
+            remove(item.receipt()); // a release would take the message from its new consumer
+        } else {
+            lines.returning(item);
+            steps.add(Kind.RELEASE, item.receipt());
+        }
+        lines.failed(item).forEach(this::giveBack);
     }
 
     private void giveBack(LeasedMessage item) {

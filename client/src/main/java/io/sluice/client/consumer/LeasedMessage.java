@@ -1,6 +1,8 @@
 package io.sluice.client.consumer;
 
 import io.sluice.client.ReceivedMessage;
+import io.sluice.client.consumer.HandlerResult.Failed;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ final class LeasedMessage {
         WAITING,
         /** Being handled. */
         HANDLED,
+        /** Handled, and being deleted with its outputs. It keeps its lease, and its message group waits. */
+        SENDING,
         /** Being acknowledged or returned to the queue. */
         SETTLING
     }
@@ -25,7 +29,9 @@ final class LeasedMessage {
     // Accessed only on the consumer's event loop.
     private long hiddenSinceNanos;
     private long confirmedNanos;
-    private String failure = "";
+    private Failed failure = Failed.because("");
+    private @Nullable PendingOutputs outputs;
+    private boolean leaseLost;
 
     LeasedMessage(ReceivedMessage message, long nowNanos) {
         this.message = message;
@@ -50,10 +56,6 @@ final class LeasedMessage {
         return stage.compareAndSet(from, to);
     }
 
-    boolean settling() {
-        return stage.get() == Stage.SETTLING;
-    }
-
     long receivedNanos() {
         return receivedNanos;
     }
@@ -75,13 +77,41 @@ final class LeasedMessage {
         confirmedNanos = sentNanos;
     }
 
-    /** Returns why the handler failed; empty when it did not fail or the reason is unknown. */
-    String failure() {
+    /** Returns why the handler failed; its reason is empty when it did not fail. */
+    Failed failure() {
         return failure;
     }
 
-    void failed(String why) {
+    void failed(Failed why) {
         failure = why;
+        outputs = null;
+    }
+
+    boolean sending() {
+        return stage.get() == Stage.SENDING;
+    }
+
+    /** Only while it is sending. */
+    PendingOutputs outputs() {
+        return Objects.requireNonNull(outputs);
+    }
+
+    void send(PendingOutputs pending) {
+        outputs = pending;
+    }
+
+    /** Whether the lease was lost while it was sending. Another consumer may then have the message. */
+    boolean leaseLost() {
+        return leaseLost;
+    }
+
+    void loseLease() {
+        leaseLost = true;
+    }
+
+    /** Whether the consumer must extend its lease. */
+    boolean needsLease() {
+        return !leaseLost && stage.get() != Stage.SETTLING;
     }
 
     synchronized void handlingBegins() {

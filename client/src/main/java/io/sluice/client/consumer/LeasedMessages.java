@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The messages held by the consumer, by receipt; bounded by twice the prefetch. Not thread-safe. */
@@ -16,10 +17,30 @@ final class LeasedMessages {
         items.put(item.receipt(), item);
     }
 
-    /** Returns why the handler of a message failed; empty when unknown. */
-    String failure(String receipt) {
+    @Nullable
+    LeasedMessage find(String receipt) {
+        return items.get(receipt);
+    }
+
+    /** Returns why the handler of a message failed; the reason is empty when unknown. */
+    HandlerResult.Failed failure(String receipt) {
         LeasedMessage item = items.get(receipt);
-        return item == null ? "" : item.failure();
+        return item == null ? HandlerResult.Failed.because("") : item.failure();
+    }
+
+    /** Splits messages that are sending into requests. The consumer holds each until its request is answered. */
+    List<OutputBatch> batches(List<String> receipts) {
+        List<OutputBatch> batches = new ArrayList<>();
+        for (String receipt : receipts) {
+            while (batches.isEmpty() || !batches.getLast().add(receipt, outputs(receipt))) {
+                batches.add(new OutputBatch());
+            }
+        }
+        return batches;
+    }
+
+    PendingOutputs outputs(String receipt) {
+        return Objects.requireNonNull(items.get(receipt)).outputs();
     }
 
     /** 1 when unknown. */
@@ -60,7 +81,7 @@ final class LeasedMessages {
     List<LeasedMessage> due(long nowNanos, long ageNanos, long inHandNanosMax) {
         List<LeasedMessage> due = new ArrayList<>();
         for (LeasedMessage item : items.values()) {
-            if (!item.settling()
+            if (item.needsLease()
                     && nowNanos - item.hiddenSinceNanos() >= ageNanos
                     && nowNanos - item.receivedNanos() < inHandNanosMax) {
                 due.add(item);
@@ -77,10 +98,10 @@ final class LeasedMessages {
         }
     }
 
-    /** Returns the receipts of waiting or running messages whose last confirmed lease has run out. */
+    /** Returns the receipts of waiting, running or sending messages whose last confirmed lease has run out. */
     List<String> expired(long nowNanos, long leaseNanos) {
         return items.values().stream()
-                .filter(item -> !item.settling() && nowNanos - item.confirmedNanos() >= leaseNanos)
+                .filter(item -> item.needsLease() && nowNanos - item.confirmedNanos() >= leaseNanos)
                 .map(LeasedMessage::receipt)
                 .toList();
     }

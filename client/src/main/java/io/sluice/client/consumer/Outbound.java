@@ -32,8 +32,18 @@ final class Outbound {
         release(stream);
         // Small batches accumulate while another acknowledgement is in flight, unless they hold back much credit.
         int batch = Math.min(Step.RECEIPTS_MAX, Math.max(1, settings.prefetch() / 4));
-        while (steps.waiting(Kind.ACKNOWLEDGE) >= (steps.acknowledging() == 0 ? 1 : batch)) {
+        while (steps.waiting(Kind.ACKNOWLEDGE) >= (steps.inFlight(Kind.ACKNOWLEDGE) == 0 ? 1 : batch)) {
             send(stream, Kind.ACKNOWLEDGE, steps.take(Kind.ACKNOWLEDGE, Step.RECEIPTS_MAX));
+        }
+        sendOutputs(stream, steps.inFlight(Kind.SEND) == 0 ? 1 : batch);
+    }
+
+    private void sendOutputs(ConsumeStream stream, int least) {
+        long nowNanos = System.nanoTime();
+        List<String> due =
+                steps.take(Kind.SEND, receipt -> hand.outputs(receipt).isDue(nowNanos), least);
+        for (OutputBatch batch : hand.batches(due)) {
+            stream.deleteAndSend(batch.byReceipt(), steps.sent(new Step(Kind.SEND, batch.receipts(), nowNanos)));
         }
     }
 
@@ -85,7 +95,14 @@ final class Outbound {
             }
             byFailure.forEach((failure, receipts) -> {
                 long tag = steps.sent(new Step(Kind.RELEASE, receipts, System.nanoTime()));
-                stream.release(receipts, failure.delay(), tag, failure.reason());
+                String reason = failure.why().reason();
+                if (failure.why().rejected()) {
+                    stream.reject(receipts, failure.delay(), tag, reason);
+                } else if (settings.defaultRetryDelay()) {
+                    stream.fail(receipts, failure.delay(), tag, reason);
+                } else {
+                    stream.release(receipts, failure.delay(), tag, reason);
+                }
             });
         }
     }
@@ -103,8 +120,9 @@ final class Outbound {
             case RELEASE, RETURN -> stream.release(receipts, Duration.ZERO, tag);
             case UNSEEN -> stream.returnUnseen(receipts, tag);
             case EXTEND -> stream.extend(receipts, settings.visibility(), tag);
+            case SEND -> throw new AssertionError("outputs are sent in batches of their own");
         }
     }
 
-    private record Failure(String reason, Duration delay) {}
+    private record Failure(HandlerResult.Failed why, Duration delay) {}
 }

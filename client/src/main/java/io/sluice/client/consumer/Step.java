@@ -20,6 +20,8 @@ record Step(Kind kind, List<String> receipts, long sentNanos) {
 
     enum Kind {
         ACKNOWLEDGE,
+        /** Delete that sends outputs. */
+        SEND,
         RELEASE,
         /** Release without the retry delay. */
         RETURN,

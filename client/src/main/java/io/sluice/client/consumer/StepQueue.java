@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,18 @@ final class StepQueue {
         return receipts;
     }
 
+    /** Removes and returns the pending receipts that pass a test, if there are at least {@code least}. */
+    List<String> take(Kind kind, Predicate<String> test, int least) {
+        List<String> receipts = waiting(kind) < least
+                ? List.of()
+                : of(kind).stream().filter(test).toList();
+        if (receipts.size() < least) {
+            return List.of();
+        }
+        of(kind).removeIf(test);
+        return receipts;
+    }
+
     /** Records a sent request; returns its tag, which is never 0. */
     long sent(Step step) {
         lastTag++;
@@ -58,11 +71,11 @@ final class StepQueue {
         return sent.remove(tag);
     }
 
-    /** Number of messages whose acknowledgement is in flight. */
-    int acknowledging() {
+    /** Number of messages for which such a request is in flight. */
+    int inFlight(Kind kind) {
         int messages = 0;
         for (Step step : sent.values()) {
-            if (step.kind() == Kind.ACKNOWLEDGE) {
+            if (step.kind() == kind) {
                 messages += step.receipts().size();
             }
         }

@@ -229,7 +229,7 @@ final class AttemptCommands {
                         .testFilter(
                                 read.getOrDefault("FilterPolicy", ""),
                                 !body.isEmpty(),
-                                new TopicMessage(read.getOrDefault("body", ""), "", parsed, "", ""));
+                                new TopicMessage(read.getOrDefault("body", ""), "", parsed, "", "", null));
                 out.print(() -> Map.of("matches", matches), () -> matches ? "matches" : "does not match");
                 return matches ? ExitCode.OK : ExitCode.CONDITION;
             });

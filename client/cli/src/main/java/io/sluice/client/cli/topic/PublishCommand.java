@@ -79,7 +79,7 @@ final class PublishCommand implements Callable<Integer> {
 
     private void publish(SluiceClient client, Output out, List<String> bodies, Map<String, MessageAttribute> parsed) {
         List<TopicMessage> messages = bodies.stream()
-                .map(body -> new TopicMessage(body, subject, parsed, group, deduplicationId))
+                .map(body -> new TopicMessage(body, subject, parsed, group, deduplicationId, null))
                 .toList();
         BatchResult<PublishedMessage> result = client.topics().publishBatch(topic, messages);
         for (PublishedMessage message : result.successful().values()) {
