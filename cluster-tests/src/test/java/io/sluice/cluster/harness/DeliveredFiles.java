@@ -41,7 +41,7 @@ public record DeliveredFiles(Path folder) {
         assertThat(faults(lines(), count)).isEmpty();
     }
 
-    static List<String> faults(List<String> lines, int count) {
+    public static List<String> faults(List<String> lines, int count) {
         Map<String, Integer> surplus = new TreeMap<>();
         lines.forEach(line -> surplus.merge(line, 1, Integer::sum));
         IntStream.range(0, count).forEach(number -> surplus.merge(Integer.toString(number), -1, Integer::sum));
