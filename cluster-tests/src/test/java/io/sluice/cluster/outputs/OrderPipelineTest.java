@@ -52,8 +52,8 @@ final class OrderPipelineTest {
             Path.of("target", "clusters", "pipeline-" + System.nanoTime()).toAbsolutePath();
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.of(
-            () -> ClusterPlan.ofThree().with("SLUICE_FIREHOSE_DIRECTORY", BUCKETS.toString()));
+    static final ClusterExtension CLUSTER =
+            ClusterExtension.of(() -> ClusterPlan.ofThree().with("SLUICE_FIREHOSE_DIRECTORY", BUCKETS.toString()));
 
     private final Cluster cluster = CLUSTER.get();
     private final List<PipelineWorker> workers = new ArrayList<>();

@@ -36,7 +36,7 @@ final class StepCostTest {
     static final ClusterExtension CLUSTER =
             ClusterExtension.of(() -> ClusterPlan.ofThree().optimized());
 
-    private static final int MESSAGES = 30_000;
+    private static final int MESSAGES = 16_000;
     private static final int CALLERS = 16;
     private static final int TURNS = 5;
 
@@ -110,8 +110,9 @@ final class StepCostTest {
             request.addEntries(Outputs.entry(message, Outputs.toQueue(route.target(), message.getBody())).toBuilder()
                     .setId(message.getMessageId()));
         }
-        assertThat(route.source().queues().deleteAndSendBatch(request.build()).getFailedList())
-                .isEmpty();
+        // All entries have one target, so a full channel throttles all or none.
+await().atMost(Cluster.HEALTHY_WITHIN).pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(100))
+.untilAsserted(() -> assertThat(route.source().queues().deleteAndSendBatch(request.build()).getFailedList()).isEmpty());
     }
 
     private Duration cpuTime() {

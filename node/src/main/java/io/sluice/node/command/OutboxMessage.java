@@ -111,7 +111,9 @@ public sealed interface OutboxMessage {
      */
     @Proto("output")
     record OfOutput(ResourceId from, String fromName, Output output, long residence) implements OutboxMessage, Routed {
-        @Override
+        private static final int NUMBERS_BYTES = 100;
+
+@Override
         public ResourceId to() {
             return output.target().resource();
         }
@@ -126,10 +128,8 @@ public sealed interface OutboxMessage {
             return new OfOutput(from, fromName, output, addressed);
         }
 
-        @Override
-        public int bytes() {
-            return output.payload().size();
-        }
+        /** With its names and ids, which are ASCII, because a batch has many outputs. */
+@Override public int bytes() { return output.payload().size() + fromName.length() + output.target().name().length() + output.groupId().length() + output.deduplicationId().length() + NUMBERS_BYTES; }
     }
 
     /** Tells the catalog that a move task of a queue has started or ended. */

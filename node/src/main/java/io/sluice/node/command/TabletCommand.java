@@ -50,7 +50,7 @@ public sealed interface TabletCommand extends Command {
 
         @Override
         public long rowBytesMax() {
-            return messages.stream().anyMatch(OutboxMessage.OfRelocation.class::isInstance) ? CLEARING_BYTES : 0;
+            return messages.stream().anyMatch(OutboxMessage.OfRelocation.class::isInstance) ? CLEARING_BYTES : MESSAGE_ROW_BYTES * messages.size();
         }
     }
 

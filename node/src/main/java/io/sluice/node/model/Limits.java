@@ -76,7 +76,7 @@ public final class Limits {
     /** Payload in bytes after which a command moves no further message to other queues. */
     public static final int MOVED_BYTES_PER_ENTRY_MAX = 1 << 20;
 
-    /** Outbox messages in one command between tablets. */
+    /** Outbox messages in one command between tablets, or ten times as many outputs. */
     public static final int OUTBOX_BATCH_MAX = 100;
 
     /** Payload in bytes of the outbox messages in one command. A single message may be larger. */

@@ -18,7 +18,13 @@ import java.util.List;
  * settled from the front only. A message in a channel has left its queue, so channels hold no more than queues held.
  */
 public final class Outbox {
-    private Outbox() {}
+    /**
+ * So many outputs count as one message of a batch. They come at the rate of their consumers, and have no history
+ * whose size {@link OutboxMessage#bytes} would leave out.
+ */
+private static final int OUTPUTS_PER_MESSAGE = 10;
+
+private Outbox() {}
 
     public static void add(Tx tx, TabletId to, OutboxMessage message) {
         OutboxChannelRow channel = channel(tx, to);
@@ -73,7 +79,7 @@ public final class Outbox {
     public static TabletReply.OutboxBatch front(View view, TabletQuery.Outbox query) {
         OutboxChannelRow channel = channel(view, query.to());
         List<OutboxMessage> messages = new ArrayList<>();
-        long[] bytes = {0};
+        long[] bytes = {0}; int[] weight = {0};
         view.scan(
                 TabletTables.OUTBOX,
                 new Keys.InTablet(query.to(), channel.first()),
@@ -84,7 +90,8 @@ public final class Outbox {
                         return false;
                     }
                     messages.add(row.message());
-                    return messages.size() < query.messagesMax();
+                    weight[0] += row.message() instanceof OutboxMessage.OfOutput ? 1 : OUTPUTS_PER_MESSAGE;
+return weight[0] < query.messagesMax() * OUTPUTS_PER_MESSAGE;
                 });
         return new TabletReply.OutboxBatch(channel.first(), messages);
     }
