@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -26,6 +27,7 @@ import io.sluice.node.leader.quota.UsageDuty;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.topic.DeliveryMeters;
+import io.sluice.node.leader.topic.ExpiredSubscriptions;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.TopicDuties;
 import io.sluice.node.model.ResourceId;
@@ -78,6 +80,9 @@ final class DutySetup {
         Gauge.builder("sluice.polls.waiting", queues, QueueDuties::waitingPolls)
                 .description("long polls that wait for messages on the tablets that this node leads")
                 .register(meters);
+        FunctionCounter.builder("sluice.queues.expired", queues, QueueDuties::expiredQueues)
+                .description("queues that this node has deleted because no consumer used them for their ExpiresAfter")
+                .register(meters);
         return List.of(
                 queues,
                 new TopicDuties(fanouts, delivering, DeliveryMeters.of(meters), memory, outbound),
@@ -109,11 +114,15 @@ final class DutySetup {
         return new QuotaGuard(leadership, tablets, this::ownerOf, usage, refusals);
     }
 
-    void startMeasuring(PeriodicTasks tasks, Leadership leadership, Tablets tablets, UsageDuty usage) {
+    void startTasks(PeriodicTasks tasks, Leadership leadership, Tablets tablets, UsageDuty usage) {
         tasks.every(MEASURE_MILLIS, "queue-meters", new QueueMeters(leadership, tablets, meters)::measure);
         tasks.every(MEASURE_MILLIS, "journal-meters", new JournalMeters(tablets, meters)::measure);
         tasks.every(MEASURE_MILLIS, "group-lag-meters", new GroupLagMeters(tablets, router.get(), meters)::measure);
         tasks.every(MEASURE_MILLIS, "usage", new UsageMeters(usage, meters)::round);
+        tasks.every(
+                ExpiredSubscriptions.ROUND_MILLIS,
+                "expired-subscriptions",
+                new ExpiredSubscriptions(tablets, router.get())::round);
     }
 
     private Optional<AccountState> ownerOf(ResourceId resource) {

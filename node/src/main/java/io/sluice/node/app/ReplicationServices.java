@@ -281,7 +281,7 @@ final class ReplicationServices {
         shutdown.add("rounds", tasks::close);
         repair.start(host, reachability, tasks);
         tasks.every(DISCOVERY_MILLIS, "tablet-outages", router::checkLeaders);
-        duties.startMeasuring(tasks, leadership, host, usage);
+        duties.startTasks(tasks, leadership, host, usage);
         var started =
                 new Started(formation, channels, reachability, timer, host, catalog, router, spares, tasks, verifier);
         followMembers(started, clocks);

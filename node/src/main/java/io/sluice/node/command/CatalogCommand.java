@@ -12,6 +12,7 @@ import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
+import io.sluice.node.model.expiry.ExpiredQueue;
 import io.sluice.node.model.quota.Quota;
 import java.util.List;
 import java.util.Optional;
@@ -201,6 +202,22 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public int formatMin() {
             return Format.RELOCATIONS;
+        }
+    }
+
+    /** Keeps the name of an expired queue from new queues for a while longer. Rejects if one has taken it. */
+    record HoldExpiredName(ExpiredQueue expired) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
+        }
+    }
+
+    /** Frees the name of an expired queue whose subscriptions have ended. Rejects if a new queue has taken it. */
+    record EndExpiry(ExpiredQueue expired) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
         }
     }
 }

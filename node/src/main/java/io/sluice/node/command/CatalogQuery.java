@@ -8,6 +8,8 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.expiry.ExpiredQueue;
+import java.util.Optional;
 
 /** Queries of the catalog. */
 public sealed interface CatalogQuery extends Query {
@@ -105,4 +107,12 @@ public sealed interface CatalogQuery extends Query {
      * @param account whose resources are wanted; empty for those of all
      */
     record GetUsage(String account, int resourcesMax, String accountsFrom, int accountsMax) implements CatalogQuery {}
+
+    /** Lists the expired queues that may still have subscriptions. Replies with {@link CatalogReply.Expired}. */
+    record ListExpired(Optional<ExpiredQueue> after, int countMax) implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
+        }
+    }
 }

@@ -13,6 +13,7 @@ import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.Relocation;
+import io.sluice.node.model.expiry.ExpiredQueue;
 import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.model.quota.AccountUsage;
 import io.sluice.node.model.quota.QueueLimits;
@@ -176,4 +177,11 @@ public sealed interface CatalogReply extends Reply {
 
     /** The tablet that a relocation would go to. Nothing has changed. */
     record RelocationTarget(TabletId tablet) implements CatalogReply {}
+
+    /** A page of expired queues, by account and name. */
+    record Expired(List<ExpiredQueue> queues) implements CatalogReply {
+        public Expired {
+            queues = List.copyOf(queues);
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
+import java.util.Optional;
 
 /** Queries of consumer groups. They go to the catalog, which has the shards. */
 @Proto("consumer")
@@ -17,8 +18,12 @@ public sealed interface ConsumerQuery extends Query {
     /** Lists the groups of a stream. */
     record ListGroups(ResourceId stream) implements ConsumerQuery {}
 
-    /** Lists the pipes of all streams. */
-    record ListPipes() implements ConsumerQuery {}
+    /** Lists the pipes of one stream or queue, or all. A leader of release 0.4.0 always lists all. */
+    record ListPipes(Optional<ResourceId> source) implements ConsumerQuery {
+        public ListPipes() {
+            this(Optional.empty());
+        }
+    }
 
     /** Lists a page of the streams that have groups, after an id. Only for a node's own replica. */
     record ListStreams(long after) implements ConsumerQuery {}

@@ -148,6 +148,14 @@ public sealed interface OutboxMessage {
         }
     }
 
+    /** Tells the catalog that a queue has expired. Its rows are gone. */
+    record Expired(ResourceId queue) implements OutboxMessage {
+        @Override
+        public int bytes() {
+            return 0;
+        }
+    }
+
     /** What the source of a relocation sends to its target. */
     sealed interface OfRelocation {
         long relocation();

@@ -46,6 +46,7 @@ public sealed interface QueueCommand extends Command {
      * Creates the queue. If it exists, only the given attributes are compared.
      *
      * @param redrive present if the attributes contain a RedrivePolicy
+     * @param existing true if the catalog has the queue. If the tablet has not, it is being deleted, and this rejects.
      */
     @Proto("queue_create")
     record Create(
@@ -53,7 +54,8 @@ public sealed interface QueueCommand extends Command {
             String name,
             SortedMap<String, String> attributes,
             SortedMap<String, String> tags,
-            Optional<Redrive> redrive)
+            Optional<Redrive> redrive,
+            boolean existing)
             implements QueueCommand {
         public Create {
             attributes = new TreeMap<>(attributes);
@@ -63,6 +65,20 @@ public sealed interface QueueCommand extends Command {
         public Create(
                 ResourceId queue, String name, SortedMap<String, String> attributes, SortedMap<String, String> tags) {
             this(queue, name, attributes, tags, Optional.empty());
+        }
+
+        public Create(
+                ResourceId queue,
+                String name,
+                SortedMap<String, String> attributes,
+                SortedMap<String, String> tags,
+                Optional<Redrive> redrive) {
+            this(queue, name, attributes, tags, redrive, false);
+        }
+
+        @Override
+        public int formatMin() {
+            return existing ? Format.QUEUE_EXPIRY : Format.LOWEST_SERVED;
         }
 
         @Override
@@ -276,6 +292,40 @@ public sealed interface QueueCommand extends Command {
      */
     @Proto(custom = {"queue_purge", "queue_purge_early"})
     record Purge(ResourceId queue, boolean early) implements QueueCommand {
+
+        @Override
+        public long rowBytesMax() {
+            return CLEARING_BYTES;
+        }
+    }
+
+    /**
+     * Tells that a consumer uses the queue, so that its idle time begins again. The leader logs this only if it has
+     * logged idle time. It holds a call with a wait for that long, and counts the wait as use.
+     */
+    @Proto("queue_use")
+    record Use(ResourceId queue) implements QueueCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
+        }
+    }
+
+    /** Records the idle time that the leader has seen, if the stored one still has this version. */
+    record NoteIdle(ResourceId queue, long version, long idleMillis) implements QueueCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
+        }
+    }
+
+    /** Deletes a queue that the leader has seen idle for long enough, if its idle time still has this version. */
+    @Proto("queue_expire")
+    record Expire(ResourceId queue, long version) implements QueueCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
+        }
 
         @Override
         public long rowBytesMax() {

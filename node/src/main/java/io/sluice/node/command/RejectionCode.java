@@ -143,6 +143,10 @@ public enum RejectionCode {
     BYTES_QUOTA_REACHED(154),
     /** The account has as many resources as its quota allows. The detail says so in a sentence. */
     RESOURCES_QUOTA_REACHED(155),
+    /** The queue that had this name has expired, and its subscriptions are being ended. */
+    NAME_HELD(180),
+    /** The queue was used, so the idle time that the leader has seen does not count. */
+    QUEUE_USED(181),
     /** A skip names a message that is not the first of its group. The detail is the group. */
     NOT_FIRST_OF_GROUP(160),
     /** A skip names no message, and the first of its group is not stuck. The detail is the group. */

@@ -3,6 +3,8 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.expiry.EndpointPosition;
+import io.sluice.node.model.expiry.ExpiredQueue;
 import java.util.List;
 
 /** Queries of topics. */
@@ -88,4 +90,16 @@ public sealed interface TopicQuery extends Query {
      * @param after a key
      */
     record ListEntries(ResourceId topic, String prefix, String after, int countMax) implements TopicQuery {}
+
+    /** Searches a page of a tablet's subscriptions for these queues. Replies with {@link TopicReply.QueueSubscriptions}. */
+    record SubscriptionsOf(List<ExpiredQueue> queues, EndpointPosition from) implements TopicQuery {
+        public SubscriptionsOf {
+            queues = List.copyOf(queues);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.QUEUE_EXPIRY;
+        }
+    }
 }

@@ -3,6 +3,9 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.expiry.EndpointPosition;
+import io.sluice.node.model.expiry.ExpiredQueue;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.DeliveryAttempt;
 import io.sluice.node.model.topic.DeliveryProgress;
@@ -179,6 +182,16 @@ public sealed interface TopicReply extends Reply {
     record Entries(List<AccountEntry> entries, boolean more) implements TopicReply {
         public Entries {
             entries = List.copyOf(entries);
+        }
+    }
+
+    /** A subscription of an expired queue. */
+    record QueueSubscription(ExpiredQueue queue, ResourceId topic, long subscription) {}
+
+    /** What a step of a search has found, and where the next begins if there is more. */
+    record QueueSubscriptions(List<QueueSubscription> found, Optional<EndpointPosition> next) implements TopicReply {
+        public QueueSubscriptions {
+            found = List.copyOf(found);
         }
     }
 }

@@ -22,6 +22,9 @@ public interface Duty {
         notice(effect);
     }
 
+    /** All effects that the rows had when the term began have been handed to {@link #recover}. */
+    default void recovered() {}
+
     /** Starts the work that is due; called every {@link #tickMillis}. */
     default void tick() {}
 

@@ -46,6 +46,7 @@ final class LedTablet {
             duties.forEach(duty -> duty.recover(hint));
         }
         recovered = true;
+        duties.forEach(Duty::recovered);
         duties.forEach(this::tickLater);
         deletedEarly.forEach(resource -> notice(new Effect.Gone(resource)));
         deletedEarly.clear();

@@ -30,6 +30,7 @@ public final class ApplyContext {
     private final CleanupBudget cleanup;
     private final SortedMap<ResourceId, Effect> byResource = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> moving = new TreeMap<>();
+    private final SortedMap<ResourceId, Effect> idle = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> scheduled = new TreeMap<>();
     private final SortedMap<TabletId, Effect> outgoing = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> undelivered = new TreeMap<>();
@@ -118,6 +119,12 @@ public final class ApplyContext {
 
     public void gone(ResourceId resource) {
         byResource.put(resource, new Effect.Gone(resource));
+        idle.remove(resource);
+    }
+
+    /** Reports the idle time of a queue; the last report of an entry counts. */
+    public void idle(Effect.Idle time) {
+        idle.put(time.resource(), time);
     }
 
     /**
@@ -221,6 +228,7 @@ public final class ApplyContext {
     List<Effect> effects() {
         List<Effect> effects = new ArrayList<>(byResource.values());
         effects.addAll(moving.values());
+        effects.addAll(idle.values());
         effects.addAll(scheduled.values());
         effects.addAll(outgoing.values());
         effects.addAll(undelivered.values());

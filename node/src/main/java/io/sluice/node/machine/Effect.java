@@ -48,6 +48,13 @@ public sealed interface Effect {
      */
     record Unconfirmed(ResourceId resource, long millis) implements Effect {}
 
+    /**
+     * The logged idle time of a queue.
+     *
+     * @param periodMillis its ExpiresAfter; 0 if it no longer expires
+     */
+    record Idle(ResourceId resource, long periodMillis, long idleMillis, long version) implements Effect {}
+
     /** A resource is gone: waiting polls should end. */
     record Gone(ResourceId resource) implements Effect {}
 

@@ -305,6 +305,9 @@ public final class Limits {
     /** Pipes of a cluster. */
     public static final int PIPES_MAX = 200;
 
+    /** For so long no new queue gets the name of an expired one, unless its subscriptions have ended. */
+    public static final long EXPIRED_NAME_HELD_MILLIS = 10_000;
+
     /** Versions of a delivery's settings that open plans may need at a time, with the current one. */
     public static final int SETTINGS_VERSIONS_MAX = 16;
 

@@ -37,6 +37,8 @@ public enum QueueAttribute {
     MAXIMUM_BYTES("MaximumBytes", number(0, Limits.QUOTA_MAX, 0), Shown.IF_SET),
     /** Not in AWS: how long a failed message waits for its next delivery. */
     RETRY_POLICY("RetryPolicy", new Values(Kind.TEXT, 0, 0, List.of(), ""), Shown.IF_SET, Format.RETRY_POLICIES),
+    /** Not in AWS: the queue is deleted when no consumer has used it for so many seconds; 0 for never. */
+    EXPIRES_AFTER("ExpiresAfter", number(5, 31_536_000, 0), Shown.IF_SET, Format.QUEUE_EXPIRY),
     FIFO_QUEUE("FifoQueue", new Values(Kind.FIFO, 0, 0, List.of("true"), ""), Shown.IF_SET),
     CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", choice(Kind.FIFO, "false", "true"), Shown.ALWAYS),
     DEDUPLICATION_SCOPE("DeduplicationScope", choice(Kind.FIFO, "queue", "messageGroup"), Shown.ALWAYS),
@@ -143,13 +145,14 @@ public enum QueueAttribute {
 
     /** Whether the number is within the attribute's range. */
     public boolean holds(long value) {
-        return value >= values.least() && value <= values.greatest();
+        return (value >= values.least() && value <= values.greatest()) || (this == EXPIRES_AFTER && value == 0);
     }
 
     /** Tells people which values it takes; empty for a text. */
     public String expectation() {
         return kind() == Kind.NUMBER
                 ? "a whole number of " + unit() + " from " + values.least() + " to " + values.greatest()
+                        + (this == EXPIRES_AFTER ? ", or 0 for never" : "")
                 : String.join(" or ", values.choices());
     }
 

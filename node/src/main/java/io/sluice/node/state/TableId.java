@@ -45,6 +45,10 @@ public enum TableId {
     RESTORE_PAUSE(171, false),
     ACCOUNTS(27, false),
     COUNTED_RESOURCES(28, false),
+    /** Expired queues that may still have subscriptions, by name. */
+    EXPIRED_QUEUES(180, false),
+    /** Idle times of queues that expire, by queue. */
+    QUEUE_IDLE_TIMES(181, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */

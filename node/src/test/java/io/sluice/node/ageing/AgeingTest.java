@@ -95,7 +95,7 @@ final class AgeingTest {
     private static final Set<TableId> FILLED = EnumSet.noneOf(TableId.class);
     private static final Set<OldState> TESTED = new HashSet<>();
     private static final List<OldState> STATES = Stream.of(
-                    OldQueues.all(), OldTopics.all(), OldStreams.all(), OldCatalog.all())
+                    OldQueues.all(), OldTopics.all(), OldStreams.all(), OldCatalog.all(), OldExpiries.all())
             .flatMap(List::stream)
             .toList();
 

@@ -38,6 +38,11 @@ class AddsDataTest {
             "StartMove");
 
     private static final Set<String> PASS = Set.of(
+            "Use",
+            "NoteIdle",
+            "Expire",
+            "HoldExpiredName",
+            "EndExpiry",
             "CountResources",
             "SetQuota",
             "SetQuotaReached",

@@ -83,6 +83,7 @@ final class Actions {
                         .or(() -> delivery.query(line))
                         .or(() -> new JournalActions(queues).query(line))
                         .or(() -> new LeaseActions(queues).query(line))
+                        .or(() -> new ExpiryActions(queues).query(line))
                         .or(() -> KeyActions.query(line));
         };
     }
@@ -137,6 +138,7 @@ final class Actions {
                         .or(() -> new OutputActions(queues).command(line))
                         .or(() -> new JournalActions(queues).command(line))
                         .or(() -> new LeaseActions(queues).command(line))
+                        .or(() -> new ExpiryActions(queues).command(line))
                         .or(() -> new RelocationActions(queues).command(line))
                         .orElseGet(() -> catalog(line));
         };

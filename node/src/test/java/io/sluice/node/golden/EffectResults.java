@@ -45,6 +45,14 @@ record EffectResults(Function<ResourceId, String> names, LongFunction<String> ti
         if (effect instanceof Effect.OutputsDropped dropped) {
             return dropped.count() + " outputs ended with " + dropped.target().name();
         }
+        if (effect instanceof Effect.Idle idle) {
+            return "%s is idle for %s of %s, version %d"
+                    .formatted(
+                            names.apply(idle.resource()),
+                            ScriptLine.seconds(idle.idleMillis()),
+                            ScriptLine.seconds(idle.periodMillis()),
+                            idle.version());
+        }
         if (effect instanceof Effect.Gone gone) {
             return names.apply(gone.resource()) + " is gone";
         }

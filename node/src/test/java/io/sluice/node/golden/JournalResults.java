@@ -36,6 +36,13 @@ record JournalResults(LongFunction<String> time) {
         return "subscriptions" + lines(reply.subscriptions(), JournalResults::version);
     }
 
+    public String queueSubscriptions(TopicReply.QueueSubscriptions reply) {
+        return "subscriptions "
+                + reply.found().stream()
+                        .map(TopicReply.QueueSubscription::subscription)
+                        .toList();
+    }
+
     public String published(TopicReply.Published reply) {
         return "published " + reply.numbers() + (reply.replayed().isEmpty() ? "" : ", again at " + reply.replayed());
     }

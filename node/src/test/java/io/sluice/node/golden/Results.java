@@ -89,6 +89,13 @@ final class Results {
                 + (reply.more() ? " and more" : "");
     }
 
+    public String expired(CatalogReply.Expired reply) {
+        return "expired "
+                + reply.queues().stream()
+                        .map(one -> one.name() + " " + one.queue())
+                        .toList();
+    }
+
     public String tabletsAdded(CatalogReply.TabletsAdded reply) {
         return "added " + reply.tablets();
     }

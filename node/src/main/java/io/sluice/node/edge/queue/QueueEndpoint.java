@@ -138,7 +138,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
                 parts.clockMillis());
         this.parts = parts;
         DeadLetterTargets targets = new DeadLetterTargets(routing, parts.addresses(), parts.timer());
-        this.lifecycle = new QueueLifecycle(routing, parts.addresses(), ids, targets, parts.pauses());
+        this.lifecycle = new QueueLifecycle(routing, parts.addresses(), ids, targets, parts.pauses(), parts.timer());
         this.directory = new QueueDirectory(routing, parts.addresses());
         this.settings = new QueueSettings(routing, parts.addresses(), ids, targets);
         this.sources = new DeadLetterSources(routing, parts.addresses());

@@ -26,13 +26,17 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.DedicatedTag;
 import io.sluice.node.edge.resource.Deletions;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Creates, deletes and purges queues. Creating and deleting take several commands on two tablets. Each command's
@@ -42,15 +46,27 @@ final class QueueLifecycle {
     private static final int FIRST = 0;
     private static final int SECOND = 1;
     private static final int THIRD = 2;
+    private static final long RETRY_MILLIS = 100;
+    /** A creation that waits for a deletion gives up so long before its deadline, to tell the cause. */
+    private static final long LAST_ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Reply NAME_HELD = new Reply.Rejected(RejectionCode.NAME_HELD);
 
     private final QueueRouting routing;
     private final QueueAddresses addresses;
     private final CallIds ids;
     private final DeadLetterTargets targets;
     private final Pauses pauses;
+    private final ScheduledExecutorService timer;
 
     QueueLifecycle(
-            QueueRouting routing, QueueAddresses addresses, CallIds ids, DeadLetterTargets targets, Pauses pauses) {
+            QueueRouting routing,
+            QueueAddresses addresses,
+            CallIds ids,
+            DeadLetterTargets targets,
+            Pauses pauses,
+            ScheduledExecutorService timer) {
+        this.timer = timer;
         this.routing = routing;
         this.addresses = addresses;
         this.ids = ids;
@@ -58,9 +74,21 @@ final class QueueLifecycle {
         this.pauses = pauses;
     }
 
-    /** The validated parameters of a new queue. */
+    /**
+     * The validated parameters of a new queue.
+     *
+     * @param id empty after a wait for a deletion, because the kept replies name the former queue. The commands can be
+     *     repeated without one.
+     */
     private record Plan(
-            ResourceName name, SortedMap<String, String> attributes, SortedMap<String, String> tags, CallId id) {}
+            ResourceName name,
+            SortedMap<String, String> attributes,
+            SortedMap<String, String> tags,
+            Optional<CallId> id) {
+        RequestId step(int step) {
+            return id.map(call -> call.step(step)).orElse(RequestId.NONE);
+        }
+    }
 
     CompletableFuture<CreateQueueResponse> create(ApiCall call, CreateQueueRequest request) {
         // Tools for ElasticMQ send all properties of a template's queue as attributes.
@@ -74,8 +102,7 @@ final class QueueLifecycle {
                                 : request)
                 .compose(plan -> routing.permit(call, plan.name())
                         .thenCompose(allowed -> targets.find(call, plan.attributes(), plan.name()))
-                        .thenCompose(redrive -> reserve(call, plan)
-                                .thenCompose(placed -> make(call, plan, placed, redrive))
+                        .thenCompose(redrive -> reserveAndMake(call, plan, redrive)
                                 .thenCompose(made -> targets.awaitCatalog(call, redrive, plan.name())))
                         .thenApply(known -> CreateQueueResponse.newBuilder()
                                 .setQueueUrl(addresses.url(call, plan.name()))
@@ -92,7 +119,8 @@ final class QueueLifecycle {
                 .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))
                         .then(attributes -> QueueTags.check(request.getTagsMap(), name)
                                 .then(tags -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_QUEUE, name)
-                                        .then(id -> Validated.good(new Plan(name, attributes, tags, id))))));
+                                        .then(id ->
+                                                Validated.good(new Plan(name, attributes, tags, Optional.of(id)))))));
         if (plan instanceof Validated.Good) {
             QueueAttributes.requireEffect(call, request.getAttributesMap(), routing);
         }
@@ -108,12 +136,34 @@ final class QueueLifecycle {
         return wanted ? addresses.creatableFifo(account, name) : addresses.creatable(account, name);
     }
 
-    private CompletableFuture<CatalogReply.Placed> reserve(ApiCall call, Plan plan) {
+    private CompletableFuture<Void> reserveAndMake(ApiCall call, Plan plan, Optional<QueueCommand.Redrive> redrive) {
+        return reserve(call, plan)
+                .thenCompose(reply -> reply.equals(NAME_HELD)
+                        ? retryAfterDeletion(call, plan, redrive)
+                        : make(
+                                call,
+                                plan,
+                                QueueRouting.expect(CatalogReply.Placed.class, reply, plan.name()),
+                                redrive));
+    }
+
+    /** A consumer that starts again just as its queue expires gets a new queue, and no error. */
+    private CompletableFuture<Void> retryAfterDeletion(
+            ApiCall call, Plan plan, Optional<QueueCommand.Redrive> redrive) {
+        if (call.deadlineNanos() - System.nanoTime() < LAST_ATTEMPT_NANOS) {
+            QueueRouting.expect(Reply.class, NAME_HELD, plan.name());
+        }
+        CompletableFuture<Plan> later = new CompletableFuture<>();
+        Plan again = new Plan(plan.name(), plan.attributes(), plan.tags(), Optional.empty());
+        var unused = timer.schedule(() -> later.complete(again), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        return call.await(later).thenCompose(next -> reserveAndMake(call, next, redrive));
+    }
+
+    private CompletableFuture<Reply> reserve(ApiCall call, Plan plan) {
 
         var reserve = new CatalogCommand.Reserve(plan.name(), !pauses.afterDeletion());
         int dedicated = DedicatedTag.tablets(plan.tags(), 1, ErrorShape.INVALID_PARAMETER_VALUE);
-        return routing.reserve(call, reserve, dedicated, plan.id().step(FIRST))
-                .thenApply(reply -> QueueRouting.expect(CatalogReply.Placed.class, reply, plan.name()));
+        return routing.reserve(call, reserve, dedicated, plan.step(FIRST));
     }
 
     /**
@@ -130,9 +180,14 @@ final class QueueLifecycle {
         CompletableFuture<Reply> visible = placed.active()
                 ? made
                 : made.thenCompose(reply -> isThere(reply) ? activate(call, plan, placed, reply) : made);
-        return visible.thenApply(reply -> QueueRouting.expect(Reply.class, reply, plan.name()))
-                .thenCompose(done -> new QueuePlacements(routing)
-                        .refuseLateWish(call, LocatedResource.of(plan.name(), placed), plan.tags()));
+        return visible.thenCompose(reply -> {
+            if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.RESOURCE_MISSING) {
+                return retryAfterDeletion(call, plan, redrive);
+            }
+            QueueRouting.expect(Reply.class, reply, plan.name());
+            return new QueuePlacements(routing)
+                    .refuseLateWish(call, LocatedResource.of(plan.name(), placed), plan.tags());
+        });
     }
 
     /** Whether the tablet has the queue, possibly with other attributes from an interrupted call. */
@@ -145,8 +200,7 @@ final class QueueLifecycle {
      * blocked forever.
      */
     private CompletableFuture<Reply> activate(ApiCall call, Plan plan, CatalogReply.Placed placed, Reply made) {
-        return routing.execute(
-                        call, TabletId.CATALOG, plan.id().step(THIRD), new CatalogCommand.Activate(placed.resource()))
+        return routing.execute(call, TabletId.CATALOG, plan.step(THIRD), new CatalogCommand.Activate(placed.resource()))
                 .thenApply(reply -> {
                     QueueRouting.expect(Reply.class, reply, plan.name());
                     return made;
@@ -164,8 +218,9 @@ final class QueueLifecycle {
                 plan.name().name(),
                 placed.defaultLimits().asDefaultsOf(withoutDisabledEncryption(attributes)),
                 plan.tags(),
-                redrive);
-        return routing.execute(call, placed.tablet(), plan.id().step(SECOND), create);
+                redrive,
+                placed.active() && routing.format(placed.tablet()) >= Format.QUEUE_EXPIRY);
+        return routing.execute(call, placed.tablet(), plan.step(SECOND), create);
     }
 
     /** It is the default, but the rules would find it different from an existing queue that never chose. */

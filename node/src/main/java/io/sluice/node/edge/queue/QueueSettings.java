@@ -4,6 +4,7 @@ import io.sluice.api.v1.GetQueueAttributesRequest;
 import io.sluice.api.v1.GetQueueAttributesResponse;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.api.v1.SetQueueAttributesResponse;
+import io.sluice.node.api.access.Action;
 import io.sluice.node.api.call.ApiCall;
 import io.sluice.node.api.call.ApiError;
 import io.sluice.node.api.call.ApiFailure;
@@ -21,6 +22,7 @@ import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.quota.QueueLimits;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +59,17 @@ final class QueueSettings {
                     .orThrow();
             QueueAttributes.requireEffect(call, request.getAttributesMap(), routing);
             return ids.of(call, request.getRequestId(), ApiOperation.SET_QUEUE_ATTRIBUTES, locatedQueue.name())
-                    .compose(id -> targets.find(call, attributes, locatedQueue.name())
+                    .compose(id -> permitExpiry(call, locatedQueue, attributes)
+                            .thenCompose(allowed -> targets.find(call, attributes, locatedQueue.name()))
                             .thenCompose(redrive -> set(call, locatedQueue, id, attributes, redrive)));
         });
+    }
+
+    /** Whoever lets a queue expire deletes it. */
+    private CompletableFuture<?> permitExpiry(ApiCall call, LocatedResource queue, Map<String, String> attributes) {
+        return QueueAttribute.EXPIRES_AFTER.numberIn(attributes) > 0
+                ? routing.find(call, Action.of(ResourceKind.QUEUE, "DeleteQueue"), queue.name())
+                : CompletableFuture.allOf();
     }
 
     private CompletableFuture<SetQueueAttributesResponse> set(

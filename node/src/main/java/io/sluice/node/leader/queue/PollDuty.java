@@ -118,6 +118,12 @@ public final class PollDuty implements Duty {
         return queues.keySet();
     }
 
+    /** Whether a long poll waits at a queue. */
+    boolean isWaitedAt(ResourceId queue) {
+        LongPolls polls = queues.get(queue);
+        return polls != null && polls.hasParked();
+    }
+
     private void level(Effect.Level level) {
         queues.computeIfAbsent(level.resource(), any -> polls(level)).update(level);
     }

@@ -9,12 +9,14 @@ import io.sluice.node.model.quota.AccountState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /** The duties of queues. All tablets of a node share one limit on long polls. */
 public final class QueueDuties implements KindDuties {
     private final LongPollLimit limit;
     private final CompletableFuture<QueuePermissions> permissions;
+    private final LongAdder expired = new LongAdder();
 
     /**
      * @param refusedByQuota told of each poll that is refused because of its account's quota
@@ -30,8 +32,10 @@ public final class QueueDuties implements KindDuties {
 
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
+        PollDuty polls = new PollDuty(context, limit, outbox);
         return List.of(
-                new PollDuty(context, limit, outbox),
+                new IdleDuty(context, polls, expired::increment),
+                polls,
                 MoveRunner.duty(context, permissions),
                 ScheduleRunner.duty(context, permissions));
     }
@@ -39,5 +43,10 @@ public final class QueueDuties implements KindDuties {
     /** Number of long polls that wait on all tablets that this node leads. */
     public int waitingPolls() {
         return limit.waiting();
+    }
+
+    /** Number of queues that have expired while this node led their tablets. */
+    public long expiredQueues() {
+        return expired.sum();
     }
 }

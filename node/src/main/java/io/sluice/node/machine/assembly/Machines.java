@@ -1,10 +1,12 @@
 package io.sluice.node.machine.assembly;
 
+import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.TabletMachine;
 import io.sluice.node.machine.catalog.CatalogInbox;
 import io.sluice.node.machine.catalog.CatalogMachine;
+import io.sluice.node.machine.catalog.ExpiredQueues;
 import io.sluice.node.machine.item.ItemMachine;
 import io.sluice.node.machine.queue.QueueInbox;
 import io.sluice.node.machine.queue.QueueMachine;
@@ -65,6 +67,7 @@ public final class Machines {
      * Machine that starts in a given format, so that tests need not raise it. All replicas must start in the same one.
      */
     public static Machine create(PayloadFilter.Maker filters, int firstFormat) {
+        KindRules catalog = new CatalogMachine(new GroupMachine());
         return new TabletMachine(
                 List.of(
                         new QueueMachine(filters),
@@ -72,8 +75,8 @@ public final class Machines {
                         new StreamMachine(),
                         new GroupMachine(),
                         new ItemMachine(),
-                        new CatalogMachine(new GroupMachine())),
-                List.of(new QueueInbox(), new CatalogInbox()),
+                        catalog),
+                List.of(new QueueInbox(), new CatalogInbox(), new ExpiredQueues(catalog)),
                 firstFormat);
     }
 }

@@ -91,6 +91,8 @@ public final class CatalogMachine implements KindRules {
             case CatalogCommand.EndRelocation end ->
                 Relocations.end(end, context, resource -> retire(new CatalogCommand.Retire(resource), context));
             case CatalogCommand.CountResources _ -> countResources(context);
+            case CatalogCommand.HoldExpiredName hold -> ExpiredQueues.holdAgain(hold.expired(), context);
+            case CatalogCommand.EndExpiry end -> ExpiredQueues.end(end.expired(), context.tx());
         };
     }
 
@@ -160,6 +162,9 @@ public final class CatalogMachine implements KindRules {
             return new Reply.Rejected(
                     RejectionCode.DELETED_RECENTLY, command.name().name());
         }
+        if (ExpiredQueues.isHeld(nameKey, context)) {
+            return new Reply.Rejected(RejectionCode.NAME_HELD);
+        }
         if (cluster.get().resources() >= Limits.RESOURCES_MAX) {
             return new Reply.Rejected(RejectionCode.TOO_MANY, "resources: " + Limits.RESOURCES_MAX);
         }
@@ -190,6 +195,7 @@ public final class CatalogMachine implements KindRules {
         ResourceRow row = new ResourceRow(name, tablet.get(), State.RESERVED);
         tx.put(CatalogTables.CLUSTER, ONLY, cluster.withResources(resource.value() + 1, cluster.resources() + 1));
         tx.put(CatalogTables.NAMES, CatalogTables.nameKey(name), new NameRow(resource, 0));
+        ExpiredQueues.taken(CatalogTables.nameKey(name), tx);
         tx.put(CatalogTables.RESOURCES, new Keys.OfResource(resource), row);
         TabletChoice.count(tx, tablet.get(), 1);
         AccountRules.countResources(context);

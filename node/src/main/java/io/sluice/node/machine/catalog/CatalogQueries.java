@@ -51,6 +51,7 @@ final class CatalogQueries {
             case CatalogQuery.ListHeld list -> listHeld(list, context);
             case CatalogQuery.ListAccounts list -> AccountRules.list(context.view(), list.from(), list.countMax());
             case CatalogQuery.GetUsage get -> getUsage(get, context);
+            case CatalogQuery.ListExpired list -> ExpiredQueues.list(list, context.view());
         };
     }
 

@@ -34,7 +34,10 @@ final class QueueCreation {
         if (existing.isPresent()) {
             return QueueAttributes.firstDifference(existing.get().attributes(), command.attributes())
                     .<Reply>map(name -> new Reply.Rejected(RejectionCode.ATTRIBUTES_DIFFER, name))
-                    .orElse(Reply.Done.DONE);
+                    .orElseGet(() -> QueueExpiry.use(command.queue(), context));
+        }
+        if (command.existing()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }
         context.tx()
                 .put(
@@ -43,6 +46,8 @@ final class QueueCreation {
                         new QueueSettingsRow(
                                 command.name(), attributes, command.tags(), context.nowMillis(), context.nowMillis()));
         context.tx().put(QueueTables.STATES, key, QueueStateRow.EMPTY);
+        QueueLedger.of(context, command.queue())
+                .ifPresent(ledger -> QueueExpiry.report(ledger, context.tx(), context::idle));
         DeadLetters.configure(command.queue(), command.attributes(), command.redrive(), context);
         return Reply.Done.DONE;
     }
@@ -77,6 +82,7 @@ final class QueueCreation {
         // Read the ledger again, so that the level reflects the new settings.
         QueueLedger.of(context, command.queue()).ifPresent(ledger -> {
             context.level(FifoLedger.levelOf(context.tx(), ledger, context.nowMillis()));
+            QueueExpiry.configured(ledger, command.attributes(), context);
             if (ledger.traceMillis() == 0) {
                 Traces.drop(command.queue(), context.tx());
             }

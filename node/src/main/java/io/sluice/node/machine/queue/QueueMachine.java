@@ -81,6 +81,9 @@ public final class QueueMachine implements KindRules {
             case QueueCommand.DeleteAndSend delete -> DeleteRules.deleteAndSend(delete, context);
             case QueueCommand.ChangeVisibility change -> VisibilityRules.change(change, context);
             case QueueCommand.Purge purge -> QueueRemoval.purge(purge, context);
+            case QueueCommand.Use use -> QueueExpiry.use(use.queue(), context);
+            case QueueCommand.NoteIdle note -> QueueExpiry.noteIdle(note, context);
+            case QueueCommand.Expire expire -> QueueExpiry.expire(expire, context);
             case QueueCommand.StartMove start -> MoveRules.start(start, context);
             case QueueCommand.MoveSelected move -> MoveRules.picked(move, context);
             case QueueCommand.ContinueMove move ->
@@ -179,8 +182,10 @@ public final class QueueMachine implements KindRules {
     @Override
     public void resume(ResourceId resource, ApplyContext context) {
         Tx tx = context.tx();
-        QueueLedger.of(tx, resource)
-                .ifPresent(ledger -> context.level(FifoLedger.levelOf(tx, ledger, context.nowMillis())));
+        QueueLedger.of(tx, resource).ifPresent(ledger -> {
+            context.level(FifoLedger.levelOf(tx, ledger, context.nowMillis()));
+            QueueExpiry.report(ledger, tx, context::idle);
+        });
         Moves.running(tx, resource)
                 .flatMap(number -> Moves.get(tx, resource, number))
                 .ifPresent(move -> context.moving(resource, Moves.nextMillis(move)));
@@ -222,8 +227,10 @@ public final class QueueMachine implements KindRules {
         View view = context.view();
 
         view.scan(QueueTables.SETTINGS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, row) -> {
-            QueueLedger.of(view, key.resource())
-                    .ifPresent(ledger -> consumer.accept(FifoLedger.levelOf(view, ledger, context.nowMillis())));
+            QueueLedger.of(view, key.resource()).ifPresent(ledger -> {
+                consumer.accept(FifoLedger.levelOf(view, ledger, context.nowMillis()));
+                QueueExpiry.report(ledger, view, consumer);
+            });
             return true;
         });
         queries.moving(context).forEach(move -> consumer.accept(new Effect.Moving(move.resource(), move.nextMillis())));

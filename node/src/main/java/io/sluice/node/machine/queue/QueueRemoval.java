@@ -76,6 +76,9 @@ final class QueueRemoval {
                 Routes.drop(context.tx(), resource);
                 context.tx().delete(RelocationTables.RESIDENCES, key);
             }
+            if (context.tx().get(QueueTables.IDLE_TIMES, key).isPresent()) {
+                context.tx().delete(QueueTables.IDLE_TIMES, key);
+            }
             context.gone(resource);
         }
     }

@@ -134,6 +134,7 @@ public final class ChangeRecorder implements Tx {
             case OutboxMessage.OfOutput output -> output.from().equals(queue);
             case OutboxMessage.Moving moving -> moving.queue().equals(queue);
             case OutboxMessage.Link link -> link.source().equals(queue);
+            case OutboxMessage.Expired expired -> expired.queue().equals(queue);
             case OutboxMessage.CopyPart _, OutboxMessage.DiscardCopy _ -> false;
         };
     }

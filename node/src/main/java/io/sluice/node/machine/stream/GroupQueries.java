@@ -28,6 +28,16 @@ final class GroupQueries {
         return pipes;
     }
 
+    static List<Pipe> pipesOf(View view, ResourceId source) {
+        List<Pipe> pipes = new ArrayList<>();
+        view.scan(
+                StreamTables.PIPES,
+                new Keys.TextIn(source, ""),
+                new Keys.TextIn(new ResourceId(source.value() + 1), ""),
+                (key, pipe) -> pipes.add(pipe));
+        return pipes;
+    }
+
     Reply answer(ConsumerQuery query, View view) {
         return switch (query) {
             case ConsumerQuery.ListSchemas list -> new ConsumerReply.Schemas(SchemaRules.all(view, list.account()));
@@ -35,7 +45,9 @@ final class GroupQueries {
             case ConsumerQuery.Describe describe -> describe(describe, view);
             case ConsumerQuery.Assignment assignment -> assignment(assignment, view);
             case ConsumerQuery.ListGroups list -> listGroups(list, view);
-            case ConsumerQuery.ListPipes _ -> new ConsumerReply.Pipes(pipes(view));
+            case ConsumerQuery.ListPipes list ->
+                new ConsumerReply.Pipes(
+                        list.source().map(source -> pipesOf(view, source)).orElseGet(() -> pipes(view)));
             case ConsumerQuery.ListStreams list -> listStreams(list, view);
         };
     }

@@ -28,6 +28,7 @@ final class TopicQueries {
             case TopicQuery.Describe describe -> describe(describe, context);
             case TopicQuery.GetSubscription get -> getSubscription(get, context);
             case TopicQuery.FindSubscription find -> findSubscription(find, context);
+            case TopicQuery.SubscriptionsOf search -> SubscriptionSearch.step(search, context.view());
             case TopicQuery.ListSubscriptions list -> listSubscriptions(list, context);
             case TopicQuery.Undelivered undelivered -> undelivered(undelivered, context);
             case TopicQuery.Routes routes -> routes(routes, context);

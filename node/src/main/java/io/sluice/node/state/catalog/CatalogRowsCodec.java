@@ -15,6 +15,7 @@ import io.sluice.record.v1.ActiveMoveRecord;
 import io.sluice.record.v1.BlockRecord;
 import io.sluice.record.v1.ClusterRecord;
 import io.sluice.record.v1.EncryptionKeysRecord;
+import io.sluice.record.v1.ExpiredRowRecord;
 import io.sluice.record.v1.MembershipRecord;
 import io.sluice.record.v1.NameRecord;
 import io.sluice.record.v1.NodeRecord;
@@ -53,4 +54,6 @@ interface CatalogRowsCodec extends ValueCodec {
     MessageCodec<AccountState, AccountRecord> account();
 
     MessageCodec<Relocation, RelocationRecord> relocation();
+
+    MessageCodec<ExpiredRow, ExpiredRowRecord> expired();
 }

@@ -102,6 +102,10 @@ public final class CatalogTables {
     public static final Table<Keys.Only, Relocation> RELOCATION =
             new Table<>(TableId.RELOCATION, Keys.ONLY, ProtobufRowCodec.of(CODEC.relocation()));
 
+    /** By the {@link #nameKey} of the queue. */
+    public static final Table<Keys.Text, ExpiredRow> EXPIRED =
+            new Table<>(TableId.EXPIRED_QUEUES, Keys.TEXT, ProtobufRowCodec.of(CODEC.expired()));
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -123,7 +127,8 @@ public final class CatalogTables {
             RESTORE_PAUSE,
             ACCOUNTS,
             COUNTED_RESOURCES,
-            RELOCATION);
+            RELOCATION,
+            EXPIRED);
 
     private CatalogTables() {}
 

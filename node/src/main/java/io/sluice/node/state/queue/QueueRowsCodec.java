@@ -3,6 +3,7 @@ package io.sluice.node.state.queue;
 import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.QueueValueCodec;
+import io.sluice.node.model.expiry.IdleTime;
 import io.sluice.node.model.queue.TraceEvent;
 import io.sluice.record.v1.FifoEntryRecord;
 import io.sluice.record.v1.FifoGroupRecord;
@@ -11,6 +12,7 @@ import io.sluice.record.v1.FifoMemoryRecord;
 import io.sluice.record.v1.FifoNumberRecord;
 import io.sluice.record.v1.FifoStateRecord;
 import io.sluice.record.v1.HeldRecord;
+import io.sluice.record.v1.IdleTimeRecord;
 import io.sluice.record.v1.MessageRecord;
 import io.sluice.record.v1.MoveRecord;
 import io.sluice.record.v1.QueueSettingsRecord;
@@ -51,6 +53,8 @@ interface QueueRowsCodec extends QueueValueCodec {
     MessageCodec<ReturnRow, ReturnRecord> returned();
 
     MessageCodec<SpanRow, SpanRecord> span();
+
+    MessageCodec<IdleTime, IdleTimeRecord> idleTime();
 
     MessageCodec<FifoStateRow, FifoStateRecord> fifoState();
 

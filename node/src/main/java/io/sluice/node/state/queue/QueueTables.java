@@ -1,6 +1,7 @@
 package io.sluice.node.state.queue;
 
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.expiry.IdleTime;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
@@ -62,6 +63,10 @@ public final class QueueTables {
     public static final Table<Keys.OfResource, RedriveRow> REDRIVES =
             new Table<>(TableId.QUEUE_REDRIVES, Keys.OF_RESOURCE, ProtobufRowCodec.of(CODEC.redrive()));
 
+    /** Only of queues that expire, or once did; absent for {@link IdleTime#NONE}. */
+    public static final Table<Keys.OfResource, IdleTime> IDLE_TIMES =
+            new Table<>(TableId.QUEUE_IDLE_TIMES, Keys.OF_RESOURCE, ProtobufRowCodec.of(CODEC.idleTime()));
+
     /** Message move tasks, including finished ones that are still remembered, by queue and number. */
     public static final Table<Keys.InResource, MoveRow> MOVES = new Table<>(
             TableId.QUEUE_MOVES,
@@ -95,6 +100,7 @@ public final class QueueTables {
             RETURNED,
             SPANS,
             REDRIVES,
+            IDLE_TIMES,
             MOVES,
             RUNNING_MOVES,
             ARRIVALS,

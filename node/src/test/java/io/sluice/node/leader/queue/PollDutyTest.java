@@ -34,7 +34,7 @@ final class PollDutyTest {
                             () -> {},
                             CompletableFuture.completedFuture(QueuePermissions.UNCHECKED)),
                     tablet.context(TABLET, Runnable::run))
-            .get(0);
+            .get(1);
 
     @BeforeEach
     void pauseAQueueWithOneMessage() {

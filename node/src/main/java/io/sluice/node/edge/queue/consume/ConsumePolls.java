@@ -54,6 +54,7 @@ final class ConsumePolls {
     private final MessageView view;
     private final UnsettledMessages held;
     private final ConsumeNotices notices;
+    private final QueuePresence presence;
     private final OptionalLong visibilityMillis;
     private final String consumer;
     private @Nullable RetriedCommand poll;
@@ -83,6 +84,7 @@ final class ConsumePolls {
         this.view = view;
         this.held = held;
         this.notices = new ConsumeNotices(shared, stream, held);
+        this.presence = new QueuePresence(shared, stream, queue, () -> poll != null);
         this.visibilityMillis = visibilityMillis(start);
         this.credit = start.getCredit();
         this.consumer = start.getConsumerName();
@@ -126,6 +128,11 @@ final class ConsumePolls {
         }
     }
 
+    /** See {@link QueuePresence}. */
+    void keepQueue() {
+        presence.keep();
+    }
+
     private void receive() {
         int most = memory.hasRoomFor((long) OmittedPayloads.COPIES * PUSH_BYTES_MAX) ? messagesMax : 1;
         var command = new QueueCommand.Receive(
@@ -160,6 +167,7 @@ final class ConsumePolls {
 
     /** Cancels the running poll, and returns the messages that the client can never have seen. */
     void stop() {
+        presence.stop();
         returnOmitted();
         memory.close();
         RetriedCommand current = poll;

@@ -22,10 +22,12 @@ import io.sluice.node.edge.output.OutputChecks;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.TabletId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +82,11 @@ public final class ConsumeServices {
         this.node = node;
         this.timer = timer;
         this.memory = memory;
+    }
+
+    /** Whether queues can expire in the cluster's format. */
+    boolean knowsExpiry() {
+        return router.format(TabletId.CATALOG) >= Format.QUEUE_EXPIRY;
     }
 
     String nodeId() {

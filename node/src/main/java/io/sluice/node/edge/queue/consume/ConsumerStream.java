@@ -187,6 +187,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
             // Keep reading heartbeats from a session whose client accepts no messages at the moment.
             read(current);
         }
+        current.polls().keepQueue();
     }
 
     private void read(Session current) {

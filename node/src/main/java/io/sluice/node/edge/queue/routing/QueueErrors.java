@@ -262,6 +262,10 @@ public final class QueueErrors {
                         ErrorShape.QUEUE_NAME_EXISTS,
                         "A queue already exists with the same name and a different value for attribute " + detail);
             case DELETED_RECENTLY -> deletedRecently();
+            case NAME_HELD ->
+                new ApiError(
+                        ErrorShape.SERVICE_UNAVAILABLE,
+                        "Queue " + queue.name() + " is still being deleted. Try again.");
             case PURGE_IN_PROGRESS ->
                 new ApiError(
                         ErrorShape.PURGE_QUEUE_IN_PROGRESS,

@@ -1,0 +1,5 @@
+/** The values of queues that expire. */
+@NullMarked
+package io.sluice.node.model.expiry;
+
+import org.jspecify.annotations.NullMarked;
