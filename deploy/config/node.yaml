@@ -78,7 +78,8 @@ cluster:
   # The rate at which this node copies a replica that moves to it, 1MB to 64GB. It must exceed the rate of writes to
   # the tablet.
   copyBytesPerSecond: 100MB
-  # How many dedicated tablets the resources of one account may own together, 0 to 63. Set it alike on every node.
+  # How many dedicated tablets an account may own if no quota names a number, 0 to 63. Set it alike on every node, or
+  # use `sluice account set default --dedicated-tablets N` instead.
   dedicatedTabletsPerAccount: 63
 
 storage:

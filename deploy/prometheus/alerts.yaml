@@ -155,6 +155,10 @@ groups:
           / sluice_account_bytes_limit{job="sluice"}), "quota", "bytes", "", "") >= 0.8
           or label_replace(max by (account) (sluice_account_resources{job="sluice"}
           / sluice_account_resources_limit{job="sluice"}), "quota", "resources", "", "") >= 0.8
+          or label_replace(max by (account) (sluice_account_pipes{job="sluice"}
+          / sluice_account_pipes_limit{job="sluice"}), "quota", "pipes", "", "") >= 0.8
+          or label_replace(max by (account) (sluice_account_shards{job="sluice"}
+          / sluice_account_shards_limit{job="sluice"}), "quota", "shards", "", "") >= 0.8
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -175,7 +175,7 @@ async function findWhatFillsTheDisksAndLimitIt() {
   await call('Queue/CreateQueue', { queueName: 'forgotten' });
   await call('Queue/SendMessage', { queueUrl: 'forgotten', messageBody: 'x'.repeat(1 << 20) });
   const { account } = await call('Identity/GetCallerIdentity', {});
-  await call('Account/SetQuota', { account, quota: { bytes: String(200 * 2 ** 30), longPolls: '5000' } });
+  await call('Account/SetQuota', { account, quota: { bytes: String(200 * 2 ** 30), longPolls: '5000', shards: '900' } });
 
   // The nodes' own disks cannot be filled here.
   await page.route('**/ListNodes', async (route) => {
@@ -187,7 +187,7 @@ async function findWhatFillsTheDisksAndLimitIt() {
   await sees('The disk of n2 has only 700 MiB free');
   await follow('See what fills the disks');
   await page.unrouteAll({ behavior: 'wait' });
-  await row(new RegExp(`${account}.*0 % of 200 GiB.*5,000 long polls`)).waitFor();
+  await row(new RegExp(`${account}.*0 % of 200 GiB.* of 900.*5,000 long polls`)).waitFor();
   await follow(account);
   await sees(`Largest resources of ${account}`);
   await row(/forgotten.*queue.*1 MiB/).waitFor();

@@ -25,6 +25,7 @@ const SETTINGS = {
   MaximumMessageSize: 'Bytes',
   MaximumMessages: 'Messages at which the queue refuses sends; 0 for no limit',
   MaximumBytes: 'Bytes at which the queue refuses sends; 0 for no limit',
+  ExpiresAfter: 'Seconds without a consumer after which the queue is deleted; 0 for never',
   TraceRetentionPeriod: 'Seconds for which the trace of each message is kept',
   RedrivePolicy: 'Where messages go that fail too often',
   Policy: 'Who else may use the queue',

@@ -1,5 +1,5 @@
 // What fills the disks: the largest resources of all accounts, and the accounts beside their quotas.
-import { call } from '../api.js';
+import { ApiError, call } from '../api.js';
 import { bytes, count, duration, some } from '../format.js';
 import { useLoad } from '../load.js';
 import { badge, card, heading, hint, link, loaded, notice, pager, resourceLink, table } from '../parts.js';
@@ -13,7 +13,7 @@ const KINDS_WITH_PAGES = ['queue', 'topic', 'stream'];
 export function Storage({ query: { account, page } }) {
   const caller = useLoad(() => call('Identity/GetCallerIdentity', {}), [], false);
   const largest = useLoad(() => call('Account/ListLargestResources', { account, limit: LARGEST }), [account]);
-  const accounts = useLoad(() => call('Account/ListAccounts', { nextToken: page }), [page]);
+  const accounts = useLoad(() => visibleAccounts(page), [page]);
   return [
     heading('Storage'),
     card(
@@ -34,12 +34,26 @@ export function Storage({ query: { account, page } }) {
         found.incomplete && notice('warn', 'A tablet did not answer, so sizes may be too low or old.'),
         pager(found.nextToken),
         hint(
-          `Default quota: ${quotaText(found.defaultQuota)}. Sizes are those on one replica, without the tier. `,
-          'To change a quota, run sluice account set.',
+          found.effectiveDefaultQuota && `Default quota: ${quotaText(found.effectiveDefaultQuota)}. `,
+          'Sizes are those on one replica, without the tier. To change a quota, run sluice account set.',
         ),
       ]),
     ),
   ];
+}
+
+/**
+ * A key that may not list accounts sees its own.
+ * @param {string | undefined} page
+ */
+async function visibleAccounts(page) {
+  try {
+    return await call('Account/ListAccounts', { nextToken: page });
+  } catch (error) {
+    if (!(error instanceof ApiError && error.status === 403)) throw error;
+    const { account, incomplete } = await call('Account/DescribeAccount', {});
+    return { accounts: account ? [account] : [], incomplete, nextToken: '', effectiveDefaultQuota: undefined };
+  }
 }
 
 /**
@@ -80,22 +94,38 @@ const accountTable = (accounts) =>
       'Quota on bytes': (one) => limitBar(limitOf(one.bytes, one.effectiveQuota?.bytes, bytes)),
       '#Resources': (one) => count(one.resources),
       'Quota on resources': (one) => limitBar(limitOf(one.resources, one.effectiveQuota?.resources)),
-      'Other limits': (one) => quotaText({ ...one.effectiveQuota, bytes: '0', resources: '0' }),
+      '#Pipes': (one) => usedOf(one.pipes, one.effectiveQuota?.pipes),
+      '#Shards': (one) => usedOf(one.shards, one.effectiveQuota?.shards),
+      '#Dedicated tablets': (one) => usedOf(one.dedicatedTablets, one.effectiveQuota?.dedicatedTablets),
+      'Other limits': ({ effectiveQuota: quota }) =>
+        quotaText({ longPolls: quota?.longPolls, queueBytes: quota?.queueBytes, queueMessages: quota?.queueMessages }),
     },
     hint('No account has resources or a quota.'),
   );
 
-/** @param {Partial<Api.AccountQuota>} [quota] */
+/**
+ * @param {string} used
+ * @param {string | undefined} limit may be 0, which allows none
+ */
+const usedOf = (used, limit) => (limit === undefined ? count(used) : `${count(used)} of ${count(limit)}`);
+
+/** @param {Partial<Api.AccountQuota>} [quota] the limits that hold */
 const quotaText = ({
   bytes: stored = '0',
   resources = '0',
   longPolls = '0',
   queueBytes = '0',
   queueMessages = '0',
+  pipes,
+  shards,
+  dedicatedTablets,
 } = {}) =>
   [
     Number(stored) && bytes(stored),
     Number(resources) && some(resources, 'resource'),
+    pipes && some(pipes, 'pipe'),
+    shards && some(shards, 'shard'),
+    dedicatedTablets && some(dedicatedTablets, 'dedicated tablet'),
     Number(longPolls) && `${some(longPolls, 'long poll')} on each node`,
     Number(queueBytes) && `${bytes(queueBytes)} in a new queue`,
     Number(queueMessages) && `${some(queueMessages, 'message')} in a new queue`,

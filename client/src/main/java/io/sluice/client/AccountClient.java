@@ -3,6 +3,7 @@ package io.sluice.client;
 import io.sluice.api.v1.AccountQuota;
 import io.sluice.api.v1.AccountServiceGrpc;
 import io.sluice.api.v1.AccountUsage;
+import io.sluice.api.v1.DescribeAccountResponse;
 import io.sluice.api.v1.ListAccountsRequest;
 import io.sluice.api.v1.ListAccountsResponse;
 import io.sluice.api.v1.ListLargestResourcesRequest;
@@ -41,6 +42,11 @@ public final class AccountClient {
         return page(ListAccountsRequest.newBuilder().setAccount(account)).getAccounts(0);
     }
 
+    /** What the caller's own account uses, beside its quota. Needs no permission. */
+    public DescribeAccountResponse own() {
+        return services.call(AccountServiceGrpc.getDescribeAccountMethod());
+    }
+
     /** All accounts that have resources or a quota, as one page. */
     public ListAccountsResponse list() {
         ListAccountsResponse.Builder all = ListAccountsResponse.newBuilder();
@@ -49,6 +55,10 @@ public final class AccountClient {
                         ListAccountsResponse::getNextToken)
                 .forEachOrdered(page -> all.addAllAccounts(page.getAccountsList())
                         .setDefaultQuota(page.getDefaultQuota())
+                        .setEffectiveDefaultQuota(
+                                page.hasEffectiveDefaultQuota()
+                                        ? page.getEffectiveDefaultQuota()
+                                        : page.getDefaultQuota())
                         .setIncomplete(all.getIncomplete() || page.getIncomplete()));
         return all.build();
     }

@@ -57,7 +57,7 @@ public final class ServiceClient {
             return CHANGE;
         }
         return switch (String.valueOf(method.getBareMethodName())) {
-            case "ListAccounts", "ListLargestResources" -> LISTING;
+            case "ListAccounts", "ListLargestResources", "DescribeAccount" -> LISTING;
             case "TransferLeader", "DrainNode", "AddTablets" -> CHANGE;
             case "AddNode", "RemoveNode", "ReplaceNode", "MoveNode", "FinalizeUpgrade" -> CHANGE;
             case "UpdatePlacement", "MoveReplica", "CancelReplicaMove", "AbandonTablet" -> CHANGE;

@@ -37,8 +37,13 @@ final class MetricsTest {
     /** Some metrics exist only where there are limits. */
     static final Map<String, String> LIMITS = Map.of("MaximumMessages", "1000", "MaximumBytes", "1000000");
 
-    static final AccountQuota QUOTA =
-            AccountQuota.newBuilder().setBytes(1).setResources(1).build();
+    static final AccountQuota QUOTA = AccountQuota.newBuilder()
+            .setBytes(1)
+            .setResources(1)
+            .setPipes(1)
+            .setShards(1)
+            .setDedicatedTablets(1)
+            .build();
 
     private static final int VISIBLE = 30;
     private static final int DELAYED = 3;

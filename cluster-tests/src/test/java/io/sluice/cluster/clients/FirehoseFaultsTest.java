@@ -125,8 +125,7 @@ final class FirehoseFaultsTest {
                 IntStream.range(0, 198).mapToObj(number -> "d" + number).toList();
         names.forEach(name -> operator.run(
                 "firehose create " + name + " --stream bulk --bucket remote --size-mib 128 --interval 10"));
-        assertThat(operator.attempt("firehose create more --bucket remote").output())
-                .contains("at most 200 pipes");
+
         store.whileFrozen(() -> {
             IntStream.range(0, 60)
                     .forEach(number ->

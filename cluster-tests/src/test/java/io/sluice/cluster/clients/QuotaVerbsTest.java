@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.api.v1.AccountQuota;
+import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.AccountClient;
 import io.sluice.client.OutgoingMessage;
+import io.sluice.client.PipeClient;
 import io.sluice.client.QueueSender;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
@@ -153,10 +155,13 @@ final class QuotaVerbsTest {
         run(key, "queue create older");
         run(key, "account set default --long-polls 40000");
         run(key, "account set 818100000005 --bytes 1.5T --resources none --queue-bytes 1000001");
+        run(key, "account set 818100000005 --pipes none --shards 7 --dedicated-tablets 0");
         run(key, "queue create newer");
         String exported = run(key, "export");
         Path file = Files.writeString(folder.resolve("exported.yaml"), exported);
-        assertThat(exported).contains("bytes: 1536G", "resources: none", "longPolls: 40000", "MaximumBytes: 1000001");
+        assertThat(exported)
+                .contains("bytes: 1536G", "resources: none", "longPolls: 40000", "MaximumBytes: 1000001")
+                .contains("pipes: none", "shards: 7", "dedicatedTablets: 0");
         assertThat(run(key, "apply " + file)).isEqualTo("nothing to change\n");
 
         // Another account stands in for another cluster.
@@ -180,6 +185,43 @@ final class QuotaVerbsTest {
         assertThat(export.code()).isZero();
         assertThat(export.out()).contains("MaximumMessages: 9").doesNotContain("accounts");
         assertThat(export.err()).contains("quotas (AccessDenied");
+    }
+
+    @Test
+    void aTeamIsHeldToItsPipesShardsAndTabletsAndSeesOnlyItsOwn() throws IOException {
+        AccessCredentials team = key("818100000009", List.of("sqs:*", "kinesis:*"));
+        run(AccessKeys.ROOT, "account set 818100000009 --pipes 1 --shards 3 --dedicated-tablets 0");
+        run(AccessKeys.ROOT, "account set 818100000010 --resources 5");
+        run(team, "queue create jobs");
+        run(team, "stream create clicks --shards 2");
+        try (SluiceClient client = AccessKeys.client(cluster, team)) {
+            PipeClient.Source clicks = PipeClient.Source.ofStream("clicks");
+            client.pipes().create(clicks, PipeClient.Definition.toQueue("first", "jobs"));
+
+            assertThatThrownBy(() -> client.pipes().create(clicks, PipeClient.Definition.toQueue("second", "jobs")))
+                    .hasMessageContaining("quota of 1 pipes");
+            assertThatThrownBy(() -> client.streams().reshard("clicks", 4))
+                    .hasMessageContaining("would have 4 open shards, and its quota is 3");
+            assertThatThrownBy(() -> client.streams().spread("clicks", 1))
+                    .hasMessageContaining("quota of 0 dedicated tablets");
+            assertThat(client.services()
+                            .call(StreamServiceGrpc.getDescribeLimitsMethod())
+                            .getShardLimit())
+                    .isEqualTo(3);
+        }
+        assertThat(attempt(team, "stream create more --shards 2").err()).contains("its quota is 3");
+        assertThat(attempt(team, "queue create own --dedicated").err()).contains("quota of 0 dedicated tablets");
+
+        assertThat(run(team, "account list").lines().skip(1))
+                .as("a refused stream is no resource")
+                .singleElement()
+                .asString()
+                .matches("818100000009 +0 B +none +2 .* 1 of 1 +2 of 3 +0 of 0");
+        assertThat(json(key("818100000008", List.of("sqs:SendMessage")), "account list")
+                        .findValuesAsText("account"))
+                .containsExactly("818100000008");
+        assertThat(run(AccessKeys.ROOT, "account list")).containsPattern("818100000010 .* 0 of 200 +0 +0\n");
+        run(team, "stream delete clicks --force");
     }
 
     @Test

@@ -43,6 +43,7 @@ final class LeaderDeathTest {
                 .with("a repeated request gets its first answer", KeptAnswersCheck::run)
                 .with("a receive attempt whose answer was lost counts once", LostAttemptCheck::run)
                 .with("a paused queue stays paused", PausedQueueCheck::run)
+                .with("queues expire only if nobody uses them", ExpiryCheck::run)
                 .with("message groups keep their state", outage -> new GroupsByHandCheck(outage).run())
                 .with("schedules keep their changes", outage -> new ScheduleChangesCheck(outage).run())
                 .with("each due time of a schedule sends once", ScheduleCheck::run)

@@ -60,7 +60,7 @@ final class LostTabletTest {
             putAndPipe(client, records);
             assertDeadLetterArrives(client, "lost");
             assertThat(operator.attempt("queue create own --dedicated").output())
-                    .contains("at most 0 dedicated");
+                    .contains("a quota of 0 dedicated");
             assertThat(operator.attempt("tablet abandon 1 --accept-data-loss").output())
                     .contains("has a leader");
             operator.run("backup create " + backups);

@@ -67,7 +67,7 @@ final class RelocationRefusalsTest {
     void aDedicatedTabletMustFitTheQuota() throws IOException {
         assertOnlyOneFits(
                 ClusterPlan.ofOne().with("SLUICE_CLUSTER_DEDICATED_TABLETS_PER_ACCOUNT", "1"),
-                "at most 1 dedicated tablets (cluster.dedicatedTabletsPerAccount)");
+                "has a quota of 1 dedicated tablets");
     }
 
     private static void assertOnlyOneFits(ClusterPlan plan, String reason) throws IOException {

@@ -417,7 +417,12 @@ final class ApiServers {
                         new RoleOperations(
                                 running.router(), parts.ids(), access.seal(), keys, issuers, new SecureRandom()),
                         binder),
-                new AccountEndpoint(running.router(), parts.ids(), parts.clockMillis(), binder),
+                new AccountEndpoint(
+                        running.router(),
+                        parts.ids(),
+                        parts.clockMillis(),
+                        config.cluster().dedicatedTabletsPerAccount(),
+                        binder),
                 new EncryptionEndpoint(
                         running.members(),
                         running.memberAdministration(),

@@ -11,8 +11,8 @@ import io.sluice.node.app.meters.UsageMeters;
 import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.OutboundBudget;
+import io.sluice.node.cluster.placement.SpareTablets;
 import io.sluice.node.cluster.routing.CatalogCache;
-import io.sluice.node.cluster.routing.LocalTablets;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.leader.DroppedOutputs;
 import io.sluice.node.leader.KindDuties;
@@ -91,7 +91,7 @@ final class DutySetup {
                 ExpiryDuty.ofItemTablet());
     }
 
-    UsageDuty usage(Tablets tablets) {
+    UsageDuty usage(Tablets tablets, int dedicatedTablets) {
         ExecutorService answering = new ThreadPoolExecutor(
                 0,
                 1,
@@ -106,12 +106,16 @@ final class DutySetup {
         return new UsageDuty(
                 new NodeClusterReader(tablets, catalog.get(), router),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                answering);
+                answering,
+                dedicatedTablets);
     }
 
     /** The tablets that this node leads, behind the quotas of accounts. */
-    LocalTablets guarded(Leadership leadership, Tablets tablets, UsageDuty usage) {
-        return new QuotaGuard(leadership, tablets, this::ownerOf, usage, refusals);
+    SpareTablets guarded(Leadership leadership, Tablets tablets, UsageDuty usage, int dedicatedTablets) {
+        return new SpareTablets(
+                new QuotaGuard(leadership, tablets, this::ownerOf, usage, refusals),
+                dedicatedTablets,
+                refusals.dedicatedTablets()::increment);
     }
 
     void startTasks(PeriodicTasks tasks, Leadership leadership, Tablets tablets, UsageDuty usage) {

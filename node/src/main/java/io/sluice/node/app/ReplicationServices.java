@@ -266,9 +266,9 @@ final class ReplicationServices {
         shutdown.add("replica-digests", digests::close);
         ReplicaVerifier verifier = new ReplicaVerifier(new ReplicaFileCheck(host.copies(), segments, repair));
         shutdown.add("replica-verifier", verifier::close);
-        UsageDuty usage = duties.usage(host);
-        var spares = new SpareTablets(
-                duties.guarded(leadership, host, usage), config.cluster().dedicatedTabletsPerAccount());
+        int dedicatedTablets = config.cluster().dedicatedTabletsPerAccount();
+        UsageDuty usage = duties.usage(host, dedicatedTablets);
+        SpareTablets spares = duties.guarded(leadership, host, usage, dedicatedTablets);
         disk.measure(host); // the planner would take a replica without a size for empty
         peers.join(host, spares, host.copies(), segments, repair, digests, verifier);
         Duration electionTimeoutMax = config.raft().electionTimeoutMax();

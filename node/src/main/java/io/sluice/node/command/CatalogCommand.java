@@ -56,6 +56,14 @@ public sealed interface CatalogCommand extends Command {
     /** Makes a reserved resource visible, after its tablet has created it. */
     record Activate(ResourceId resource) implements CatalogCommand {}
 
+    /** Retires a reserved stream that a quota has refused, unless another call has defined it meanwhile. */
+    record CancelReservation(ResourceId resource) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.PIPE_AND_SHARD_QUOTAS;
+        }
+    }
+
     /** Hides a resource and blocks its name. Its rows are deleted afterwards. */
     record Retire(ResourceId resource) implements CatalogCommand {}
 
@@ -157,12 +165,17 @@ public sealed interface CatalogCommand extends Command {
     record EncryptSecret(String id, long createdMillis, Bytes secret) implements CatalogCommand {}
 
     /** Replaces the quota of an account, or the default. */
-    record SetQuota(String account, Quota quota) implements CatalogCommand {}
+    record SetQuota(String account, Quota quota) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return quota.formatMin();
+        }
+    }
 
     /** Records the quota on bytes that an account has reached; 0 once it has room again. */
     record SetQuotaReached(String account, long reachedBytes) implements CatalogCommand {}
 
-    /** Counts a bounded number of the resources from earlier formats towards their accounts. */
+    /** Counts a bounded number of the resources and shards from earlier formats towards their accounts. */
     record CountResources() implements CatalogCommand {}
 
     /**

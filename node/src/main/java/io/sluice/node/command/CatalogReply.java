@@ -161,6 +161,14 @@ public sealed interface CatalogReply extends Reply {
         public Accounts {
             accounts = List.copyOf(accounts);
         }
+
+        /** The account with which this page was asked to begin. */
+        public AccountState find(String id) {
+            return accounts.stream()
+                    .filter(account -> account.id().equals(id))
+                    .findFirst()
+                    .orElseGet(() -> AccountState.unused(id));
+        }
     }
 
     /** The largest resources, and a page of accounts in the order of their ids. */

@@ -41,6 +41,12 @@ public sealed interface ConsumerCommand extends Command {
             positions = List.copyOf(positions);
         }
 
+        /** It reads all pipes. */
+        @Override
+        public long rowBytesMax() {
+            return CLEARING_BYTES;
+        }
+
         @Override
         public boolean addsData() {
             return true;
@@ -150,6 +156,12 @@ public sealed interface ConsumerCommand extends Command {
         public CreateResource {
             positions = List.copyOf(positions);
             tags = new TreeMap<>(tags);
+        }
+
+        /** It reads all pipes. */
+        @Override
+        public long rowBytesMax() {
+            return CLEARING_BYTES;
         }
 
         @Override

@@ -147,6 +147,10 @@ public enum RejectionCode {
     NAME_HELD(180),
     /** The queue was used, so the idle time that the leader has seen does not count. */
     QUEUE_USED(181),
+    /** The account has as many pipes as its quota allows. The detail says so in a sentence. */
+    PIPES_QUOTA_REACHED(182),
+    /** The account would have more open shards than its quota allows. The detail says so in a sentence. */
+    SHARDS_QUOTA_REACHED(183),
     /** A skip names a message that is not the first of its group. The detail is the group. */
     NOT_FIRST_OF_GROUP(160),
     /** A skip names no message, and the first of its group is not stuck. The detail is the group. */

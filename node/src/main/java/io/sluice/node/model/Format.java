@@ -154,6 +154,9 @@ public final class Format {
     /** A queue can expire, and the creation of a queue that the catalog has does not bring its rows back. */
     public static final int QUEUE_EXPIRY = 16;
 
+    /** Accounts count their shards, quotas cover pipes, shards and dedicated tablets, and a cluster has more pipes. */
+    public static final int PIPE_AND_SHARD_QUOTAS = 16;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = 16;
 

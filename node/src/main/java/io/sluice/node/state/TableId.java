@@ -49,6 +49,10 @@ public enum TableId {
     EXPIRED_QUEUES(180, false),
     /** Idle times of queues that expire, by queue. */
     QUEUE_IDLE_TIMES(181, false),
+    /** The open shards that a stream adds to those of its account, by stream. */
+    COUNTED_SHARDS(182, false),
+    /** The first stream that may be missing there; one row. */
+    COUNTED_STREAMS(183, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */

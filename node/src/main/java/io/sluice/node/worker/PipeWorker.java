@@ -99,7 +99,8 @@ final class PipeWorker {
     /** Also reads the settings of the pipe's resource. */
     private CompletableFuture<Boolean> isCurrent(LocatedResource source) {
         if (pipe.owner().isEmpty()) {
-            return services.pipes(services.step()).thenApply(all -> all.stream().anyMatch(this::isUnchanged));
+            return services.pipes(services.step(), pipe.source())
+                    .thenApply(all -> all.stream().anyMatch(this::isUnchanged));
         }
         PipeOwner owner = pipe.owner().get();
         return services.query(

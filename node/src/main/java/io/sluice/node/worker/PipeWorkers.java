@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,8 +83,12 @@ public final class PipeWorkers {
                 deleted.health().close();
             }
         }
-        pipes.forEach((key, pipe) ->
-                follow(key, pipe, pipe.rivalAmong(listed.get().pipes()).isPresent()));
+        Map<ResourceId, List<Pipe>> bySource =
+                listed.get().pipes().stream().filter(Pipe::takesMessages).collect(Collectors.groupingBy(Pipe::source));
+        pipes.forEach((key, pipe) -> follow(
+                key,
+                pipe,
+                pipe.rivalAmong(bySource.getOrDefault(key.source(), List.of())).isPresent()));
     }
 
     private void follow(Key key, Pipe pipe, boolean hasRival) {
@@ -120,7 +125,7 @@ public final class PipeWorkers {
     private void pauseForRival(Pipe pipe) {
         var pause = new ConsumerCommand.PausePipe(pipe.source(), pipe.group(), true);
         var reason = new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), Pipe.HAS_RIVAL);
-        var unused = services.pipes(services.step()).thenAccept(all -> {
+        var unused = services.pipes(services.step(), pipe.source()).thenAccept(all -> {
             if (all.contains(pipe) && pipe.rivalAmong(all).isPresent()) {
                 var unusedReply = services.execute(pause).thenCompose(paused -> services.execute(reason));
             }

@@ -70,6 +70,7 @@ final class AgeingTest {
                     TableId.ORIGIN,
                     TableId.RESTORE_PAUSE,
                     TableId.COUNTED_RESOURCES,
+                    TableId.COUNTED_STREAMS,
                     TableId.RELOCATION,
                     TableId.TABLET_RELOCATION,
                     TableId.RELOCATION_COPY),

@@ -21,6 +21,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.machine.part.StoredAccounts;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
@@ -82,6 +83,11 @@ final class OldCatalog {
                                 new CatalogQuery.ListSources(FIRST, "", 100),
                                 new CatalogQuery.DescribeCluster())),
                 accounts(),
+                new OldState(
+                        "streams whose shards are not counted",
+                        OldCatalog::fillUncountedStreams,
+                        List.of(new Event("they are counted after an upgrade", OldCatalog::countShards)),
+                        List.of(new CatalogQuery.GetUsage("", 100, "", 100))),
                 new OldState(
                         "shards and consumer groups",
                         OldCatalog::fillStream,
@@ -187,6 +193,35 @@ final class OldCatalog {
             tablet.apply(new CatalogCommand.CountResources());
         }
         assertThat(tablet.rowCounts()).containsEntry(TableId.ACCOUNTS, accounts);
+    }
+
+    private static void fillUncountedStreams(AgeingTablet tablet, int size) {
+        form(tablet);
+        inBatches(
+                size,
+                number ->
+                        new CatalogCommand.Reserve(new ResourceName(ResourceKind.STREAM, "111111111111", "s" + number)),
+                tablet::applyTogether);
+        inBatches(
+                size,
+                number -> new StreamCommand.Define(new ResourceId(number + 1L), 2, map(), map()),
+                tablet::applyTogether);
+        tablet.store().write(tx -> {
+            tx.deleteRange(CatalogTables.COUNTED_SHARDS, Keys.OfResource.FIRST, Keys.OfResource.END);
+            tx.delete(CatalogTables.COUNTED_STREAMS, new Keys.Only());
+            StoredAccounts.change(tx, "111111111111", account -> account.plus(0, -account.shards()));
+            return true;
+        });
+    }
+
+    private static void countShards(AgeingTablet tablet) {
+        var list = new CatalogQuery.ListAccounts("", 1);
+        while (!((CatalogReply.Accounts) tablet.ask(list)).counted()) {
+            tablet.apply(new CatalogCommand.CountResources());
+        }
+        AccountState account =
+                ((CatalogReply.Accounts) tablet.ask(list)).accounts().getFirst();
+        assertThat(account.shards()).isEqualTo(2 * account.resources());
     }
 
     private static void abandon(AgeingTablet tablet) {

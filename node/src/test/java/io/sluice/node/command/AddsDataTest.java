@@ -43,6 +43,7 @@ class AddsDataTest {
             "Expire",
             "HoldExpiredName",
             "EndExpiry",
+            "CancelReservation",
             "CountResources",
             "SetQuota",
             "SetQuotaReached",

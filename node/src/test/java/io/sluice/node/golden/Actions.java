@@ -84,6 +84,7 @@ final class Actions {
                         .or(() -> new JournalActions(queues).query(line))
                         .or(() -> new LeaseActions(queues).query(line))
                         .or(() -> new ExpiryActions(queues).query(line))
+                        .or(() -> QuotaActions.query(line))
                         .or(() -> KeyActions.query(line));
         };
     }
@@ -139,6 +140,7 @@ final class Actions {
                         .or(() -> new JournalActions(queues).command(line))
                         .or(() -> new LeaseActions(queues).command(line))
                         .or(() -> new ExpiryActions(queues).command(line))
+                        .or(() -> QuotaActions.command(line))
                         .or(() -> new RelocationActions(queues).command(line))
                         .orElseGet(() -> catalog(line));
         };

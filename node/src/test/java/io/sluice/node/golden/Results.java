@@ -89,6 +89,10 @@ final class Results {
                 + (reply.more() ? " and more" : "");
     }
 
+    public String usage(CatalogReply.Usage reply) {
+        return QuotaActions.shown(reply);
+    }
+
     public String expired(CatalogReply.Expired reply) {
         return "expired "
                 + reply.queues().stream()

@@ -172,8 +172,11 @@ public final class StreamErrors {
                 new ApiFailure(
                         ErrorShape.CONCURRENT_MODIFICATION,
                         "The settings have been changed meanwhile. Their version is " + rejected.detail() + ".");
-            case LIMIT_REACHED, BYTES_QUOTA_REACHED, RESOURCES_QUOTA_REACHED ->
-                new ApiFailure(ErrorShape.LIMIT_EXCEEDED, rejected.detail());
+            case LIMIT_REACHED,
+                    BYTES_QUOTA_REACHED,
+                    RESOURCES_QUOTA_REACHED,
+                    PIPES_QUOTA_REACHED,
+                    SHARDS_QUOTA_REACHED -> new ApiFailure(ErrorShape.LIMIT_EXCEEDED, rejected.detail());
             case ATTRIBUTE_INVALID -> invalid(AUTO_NEEDS_ON_DEMAND);
             case UPLOAD_REFUSED ->
                 new ApiFailure(

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param zone where this node is; empty for none
  * @param repairAfter how long a node may be silent before its replicas are rebuilt on others
  * @param copyBytesPerSecond the rate at which this node copies a replica that moves to it
- * @param dedicatedTabletsPerAccount how many tablets the resources of one account may own together
+ * @param dedicatedTabletsPerAccount how many tablets an account may own if no quota names a number
  */
 public record ClusterSettings(
         List<MemberSettings> members,

@@ -12,6 +12,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,13 +22,18 @@ import java.util.concurrent.LinkedBlockingQueue;
 public final class SpareTablets implements LocalTablets {
     private final LocalTablets leader;
     private final DedicatedQuota quota;
+    private final Runnable refusedByQuota;
     private final Queue<Waiting> waiting = new LinkedBlockingQueue<>(2 * Limits.TABLETS_MAX);
 
     private record Waiting(ForwardedCommand call, CompletableFuture<Reply> reply) {}
 
-    public SpareTablets(LocalTablets leader, int tabletsPerAccount) {
-        this.quota = new DedicatedQuota(
-                query -> leader.query(TabletId.CATALOG, query).join(), tabletsPerAccount);
+    /**
+     * @param tabletsPerAccount those of an account whose quota has no value for them
+     * @param refusedByQuota told of each command that a quota refuses
+     */
+    public SpareTablets(LocalTablets leader, int tabletsPerAccount, Runnable refusedByQuota) {
+        this.quota = new DedicatedQuota(query -> leader.query(TabletId.CATALOG, query), tabletsPerAccount);
+        this.refusedByQuota = refusedByQuota;
         this.leader = leader;
     }
 
@@ -43,13 +49,14 @@ public final class SpareTablets implements LocalTablets {
 
     @Override
     public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
-        if (call.command().takesSpareTablets() && !quota.isUnlimited()) {
-            return hold(call);
-        }
-        CompletableFuture<Reply> first = leader.execute(tablet, call);
         return call.command().takesSpareTablets()
-                ? first.thenCompose(reply -> needed(reply) == 0 ? first : hold(call))
-                : first;
+                ? quota.limits(call.command()).thenCompose(limited -> limited ? hold(call) : tryAtOnce(tablet, call))
+                : leader.execute(tablet, call);
+    }
+
+    private CompletableFuture<Reply> tryAtOnce(TabletId tablet, ForwardedCommand call) {
+        return leader.execute(tablet, call)
+                .thenCompose(reply -> needed(reply) == 0 ? CompletableFuture.completedFuture(reply) : hold(call));
     }
 
     private CompletableFuture<Reply> hold(ForwardedCommand call) {
@@ -88,11 +95,10 @@ public final class SpareTablets implements LocalTablets {
             held.reply.completeExceptionally(ProposeFailure.timedOut("the dedicated tablets are still being created"));
             return;
         }
-        if (!quota.allows(held.call.command())) {
-            held.reply.complete(new Reply.Rejected(
-                    RejectionCode.LIMIT_REACHED,
-                    "An account may have at most " + quota.tabletsMax()
-                            + " dedicated tablets (cluster.dedicatedTabletsPerAccount)."));
+        Optional<Reply> refusal = quota.refusal(held.call.command());
+        if (refusal.isPresent()) {
+            refusedByQuota.run();
+            held.reply.complete(refusal.get());
             return;
         }
         Reply reply = leader.execute(TabletId.CATALOG, held.call).join();

@@ -59,11 +59,7 @@ public final class AccountCache {
         }
         Optional<AccountState> read = tablets.queryStale(
                         TabletId.CATALOG, new CatalogQuery.ListAccounts(id, 1), CatalogReply.Accounts.class)
-                .map(page -> page.accounts().stream()
-                        .filter(account -> account.id().equals(id))
-                        .findFirst()
-                        .orElseGet(() -> AccountState.unused(id))
-                        .withDefaults(page.defaultQuota()));
+                .map(page -> page.find(id).withDefaults(page.defaultQuota()));
         read.ifPresent(account -> current.put(id, account));
         return read;
     }

@@ -4,6 +4,8 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.AccountQuota;
 import io.sluice.api.v1.AccountServiceGrpc;
+import io.sluice.api.v1.DescribeAccountRequest;
+import io.sluice.api.v1.DescribeAccountResponse;
 import io.sluice.api.v1.ListAccountsRequest;
 import io.sluice.api.v1.ListAccountsResponse;
 import io.sluice.api.v1.ListLargestResourcesRequest;
@@ -33,8 +35,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** Implements {@code AccountService}. Does not block. */
-public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMillis, AdminBinder binder)
+/**
+ * Implements {@code AccountService}. Does not block.
+ *
+ * @param dedicatedTablets those of an account whose quota has no value for them
+ */
+public record AccountEndpoint(
+        Router router, CallIds ids, LongSupplier clockMillis, int dedicatedTablets, AdminBinder binder)
         implements BindableService {
     private static final int ACCOUNTS_PER_PAGE = 1_000;
     private static final int RESOURCES_BY_DEFAULT = 20;
@@ -48,6 +55,7 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
         binder.unary(service, AccountServiceGrpc.getSetQuotaMethod(), this::setQuota);
         binder.unary(service, AccountServiceGrpc.getListAccountsMethod(), this::listAccounts);
         binder.unary(service, AccountServiceGrpc.getListLargestResourcesMethod(), this::listLargest);
+        binder.unaryOfOwnAccount(service, AccountServiceGrpc.getDescribeAccountMethod(), this::describeAccount);
         return service.build();
     }
 
@@ -77,17 +85,15 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
                 ? new CatalogQuery.GetUsage("", 0, request.getNextToken(), ACCOUNTS_PER_PAGE + 1)
                 : new CatalogQuery.GetUsage("", 0, only, 1);
         return usage(call, query).thenApply(usage -> {
-            List<AccountUsage> accounts = usage.accounts();
-            if (!only.isEmpty()
-                    && accounts.stream().noneMatch(one -> one.account().id().equals(only))) {
-                accounts = List.of(new AccountUsage(AccountState.unused(only), 0, 0));
-            }
+            List<AccountUsage> accounts = only.isEmpty() ? usage.accounts() : List.of(find(usage, only));
             return ListAccountsResponse.newBuilder()
                     .addAllAccounts(accounts.stream()
                             .limit(ACCOUNTS_PER_PAGE)
                             .map(one -> shown(one, usage.defaultQuota()))
                             .toList())
                     .setDefaultQuota(shown(usage.defaultQuota()))
+                    .setEffectiveDefaultQuota(
+                            shown(Quota.UNSET.orElse(usage.defaultQuota().orDedicatedTablets(dedicatedTablets))))
                     .setNextToken(
                             accounts.size() > ACCOUNTS_PER_PAGE
                                     ? accounts.get(ACCOUNTS_PER_PAGE).account().id()
@@ -95,6 +101,22 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
                     .setIncomplete(usage.incomplete())
                     .build();
         });
+    }
+
+    private CompletableFuture<DescribeAccountResponse> describeAccount(ApiCall call, DescribeAccountRequest request) {
+        return usage(call, new CatalogQuery.GetUsage("", 0, call.account(), 1))
+                .thenApply(usage -> DescribeAccountResponse.newBuilder()
+                        .setAccount(shown(find(usage, call.account()), usage.defaultQuota()))
+                        .setIncomplete(usage.incomplete())
+                        .build());
+    }
+
+    /** A page that was asked to begin with an account that has nothing begins with the next one. */
+    private static AccountUsage find(CatalogReply.Usage page, String account) {
+        return page.accounts().stream()
+                .filter(one -> one.account().id().equals(account))
+                .findFirst()
+                .orElseGet(() -> AccountUsage.unused(account));
     }
 
     private CompletableFuture<ListLargestResourcesResponse> listLargest(
@@ -131,8 +153,8 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
                 .build();
     }
 
-    private static io.sluice.api.v1.AccountUsage shown(AccountUsage usage, Quota defaults) {
-        AccountState effective = usage.account().withDefaults(defaults);
+    private io.sluice.api.v1.AccountUsage shown(AccountUsage usage, Quota defaults) {
+        AccountState effective = usage.account().withDefaults(defaults.orDedicatedTablets(dedicatedTablets));
         return io.sluice.api.v1.AccountUsage.newBuilder()
                 .setAccount(effective.id())
                 .setQuota(shown(usage.account().quota()))
@@ -141,6 +163,9 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
                 .setResources(effective.resources())
                 .setOverQuota(effective.isOverQuota())
                 .setMessagesWithoutSize(usage.withoutSize())
+                .setPipes(usage.pipes())
+                .setShards(effective.shards())
+                .setDedicatedTablets(usage.dedicatedTablets())
                 .build();
     }
 
@@ -151,6 +176,9 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
         quota.longPolls().ifPresent(shown::setLongPolls);
         quota.queueBytes().ifPresent(shown::setQueueBytes);
         quota.queueMessages().ifPresent(shown::setQueueMessages);
+        quota.pipes().ifPresent(shown::setPipes);
+        quota.shards().ifPresent(shown::setShards);
+        quota.dedicatedTablets().ifPresent(shown::setDedicatedTablets);
         return shown.build();
     }
 
@@ -160,7 +188,10 @@ public record AccountEndpoint(Router router, CallIds ids, LongSupplier clockMill
                 limit("resources", given.hasResources(), given.getResources()),
                 limit("long_polls", given.hasLongPolls(), given.getLongPolls()),
                 limit("queue_bytes", given.hasQueueBytes(), given.getQueueBytes()),
-                limit("queue_messages", given.hasQueueMessages(), given.getQueueMessages()));
+                limit("queue_messages", given.hasQueueMessages(), given.getQueueMessages()),
+                limit("pipes", given.hasPipes(), given.getPipes()),
+                limit("shards", given.hasShards(), given.getShards()),
+                limit("dedicated_tablets", given.hasDedicatedTablets(), given.getDedicatedTablets()));
     }
 
     private static OptionalLong limit(String name, boolean given, long value) {

@@ -74,6 +74,19 @@ public record AdminBinder(Authenticator callers, AuditLog.Gate audit, CallDeadli
                         refusing));
     }
 
+    /** For an operation that shows only the caller's own account, and so needs no permission. */
+    <Q, R> void unaryOfOwnAccount(
+            ServerServiceDefinition.Builder service, MethodDescriptor<Q, R> method, Operation<Q, R> operation) {
+        Action action = actionOf(String.valueOf(method.getBareMethodName()));
+        Operation<Q, R> signed = (call, request) -> call.caller().identity().isAnonymous()
+                ? Access.ofCluster(call.caller(), action, clusterAccount).compose(_ -> operation.run(call, request))
+                : operation.run(call, request);
+        service.addMethod(
+                method,
+                new UnaryCalls<>(
+                        callers, audit, action, request -> times.deadlineNanos(), tablet -> Optional.empty(), signed));
+    }
+
     <Q, R> void blocking(
             ServerServiceDefinition.Builder service,
             MethodDescriptor<Q, R> method,

@@ -58,9 +58,9 @@ public record PipeCreation(
     private CompletableFuture<Reply> create(Pipe pipe, List<ShardPosition> positions, int ownShards) {
         ResourceName named = new ResourceName(resource.kind(), resource.account(), name);
         return services.routing()
-                .execute(
+                .define(
                         call,
-                        TabletId.CATALOG,
+                        pipe.source(),
                         id.step(1),
                         new ConsumerCommand.CreateResource(
                                 pipe.takenOverBy(

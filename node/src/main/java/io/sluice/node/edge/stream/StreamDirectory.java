@@ -17,6 +17,8 @@ import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.api.resource.PageTokens;
 import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
@@ -31,6 +33,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.Quota;
 import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeOwner;
@@ -42,7 +45,7 @@ import java.util.concurrent.CompletableFuture;
 /** Describes and lists streams. */
 final class StreamDirectory {
     private static final int PAGE_MAX = 100;
-    /** The greatest limit that the model of Kinesis can show. Accounts have no quota of their own. */
+    /** The greatest limit that the model of Kinesis can show.  */
     private static final int NO_QUOTA = 1_000_000;
 
     private final StreamRouting routing;
@@ -157,14 +160,24 @@ final class StreamDirectory {
                 .thenCompose(allowed -> new CatalogPages(query -> routing.query(call, TabletId.CATALOG, query))
                         .streamCounts(call.account()))
                 .thenCompose(streams -> channelCount(call)
-                        .thenApply(channels -> DescribeLimitsResponse.newBuilder()
-                                .setChannelCount(channels)
-                                .setChannelCountLimit(Limits.PIPES_MAX)
-                                .setShardLimit(NO_QUOTA)
-                                .setOpenShardCount(streams.openShards())
-                                .setOnDemandStreamCountLimit(NO_QUOTA)
-                                .setOnDemandStreamCount(streams.onDemand())
-                                .build()));
+                        .thenCombine(
+                                quota(call),
+                                (channels, quota) -> DescribeLimitsResponse.newBuilder()
+                                        .setChannelCount(channels)
+                                        .setChannelCountLimit((int) Math.min(
+                                                Limits.PIPES_MAX, quota.pipes().orElse(NO_QUOTA)))
+                                        .setShardLimit((int) Math.min(
+                                                NO_QUOTA, quota.shards().orElse(NO_QUOTA)))
+                                        .setOpenShardCount(streams.openShards())
+                                        .setOnDemandStreamCountLimit(NO_QUOTA)
+                                        .setOnDemandStreamCount(streams.onDemand())
+                                        .build()));
+    }
+
+    private CompletableFuture<Quota> quota(ApiCall call) {
+        return routing.query(call, TabletId.CATALOG, new CatalogQuery.ListAccounts(call.account(), 1))
+                .thenApply(CatalogReply.Accounts.class::cast)
+                .thenApply(page -> page.find(call.account()).quota().orElse(page.defaultQuota()));
     }
 
     private CompletableFuture<Integer> channelCount(ApiCall call) {

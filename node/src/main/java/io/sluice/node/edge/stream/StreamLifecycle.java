@@ -57,7 +57,7 @@ final class StreamLifecycle {
                         throw StreamErrors.exists(name);
                     }
                     Command define = new StreamCommand.Define(placed.resource(), shards, settings, tags);
-                    return routing.execute(call, TabletId.CATALOG, id.step(1), define)
+                    return routing.define(call, placed.resource(), id.step(1), define)
                             .thenCompose(defined -> routing.setUp(call, LocatedResource.of(name, placed), defined));
                 })
                 .thenApply(done -> CreateStreamResponse.getDefaultInstance());

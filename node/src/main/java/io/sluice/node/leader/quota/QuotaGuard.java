@@ -54,7 +54,7 @@ public final class QuotaGuard implements LocalTablets {
 
     @Override
     public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
-        if (!call.command().addsData()) {
+        if (!call.command().addsData() && !tablet.equals(TabletId.CATALOG)) {
             return leader.execute(tablet, call);
         }
         CompletableFuture<Reply> reply = ownerOverQuota(call.command())

@@ -1,6 +1,5 @@
 package io.sluice.node.leader.quota;
 
-import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.model.quota.AccountUsage;
 import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.model.quota.ResourceUsage;
@@ -30,18 +29,15 @@ record Usage(
      * Adds sizes to a page of the catalog's accounts. Accounts that store something but have no row there are added
      * too, as far as the page reaches.
      */
-    List<AccountUsage> accounts(List<AccountState> page, String from, int countMax) {
-        SortedMap<String, AccountState> accounts = new TreeMap<>();
-        page.forEach(account -> accounts.put(account.id(), account));
+    List<AccountUsage> accounts(List<AccountUsage> page, String from, int countMax) {
+        SortedMap<String, AccountUsage> accounts = new TreeMap<>();
+        page.forEach(one -> accounts.put(one.account().id(), one));
         byAccount.tailMap(from).keySet().stream()
                 .limit(countMax)
-                .forEach(id -> accounts.putIfAbsent(id, AccountState.unused(id)));
+                .forEach(id -> accounts.putIfAbsent(id, AccountUsage.unused(id)));
         return accounts.values().stream()
                 .limit(countMax)
-                .map(account -> {
-                    ResourceSize size = byAccount.getOrDefault(account.id(), ResourceSize.EMPTY);
-                    return new AccountUsage(account, size.bytes(), size.withoutSize());
-                })
+                .map(one -> one.withSize(byAccount.getOrDefault(one.account().id(), ResourceSize.EMPTY)))
                 .toList();
     }
 }

@@ -44,6 +44,7 @@ public final class UsageDuty {
     private final ClusterReader cluster;
     private final LongSupplier clockMillis;
     private final Executor executor;
+    private final int dedicatedTablets;
     private UsageSurvey survey;
     private Optional<Usage> latest = Optional.empty();
     private long latestMillis;
@@ -58,8 +59,10 @@ public final class UsageDuty {
     /**
      * @param clockMillis monotonic
      * @param executor answers queries, which may block
+     * @param dedicatedTablets those of an account whose quota has no value for them
      */
-    public UsageDuty(ClusterReader cluster, LongSupplier clockMillis, Executor executor) {
+    public UsageDuty(ClusterReader cluster, LongSupplier clockMillis, Executor executor, int dedicatedTablets) {
+        this.dedicatedTablets = dedicatedTablets;
         this.cluster = cluster;
         this.clockMillis = clockMillis;
         this.executor = executor;
@@ -72,7 +75,9 @@ public final class UsageDuty {
             forget();
             return;
         }
-        for (int i = 0; i < COMMANDS_MAX && !accounts("", 0).counted(); i++) {
+        for (int i = 0;
+                i < COMMANDS_MAX && !((CatalogReply.Accounts) ask(new CatalogQuery.ListAccounts("", 0))).counted();
+                i++) {
             cluster.executeInCatalog(new CatalogCommand.CountResources());
         }
         Usage usage = current();
@@ -81,11 +86,12 @@ public final class UsageDuty {
         List<AccountUsage> page;
         String from = "";
         do {
-            CatalogReply.Accounts rows = accounts(from, ACCOUNTS_PER_PAGE);
+            var rows = (CatalogReply.Usage) ask(new CatalogQuery.GetUsage("", 0, from, ACCOUNTS_PER_PAGE));
             page = usage.accounts(rows.accounts(), from, ACCOUNTS_PER_PAGE);
             for (AccountUsage one : page) {
-                AccountState account = one.account().withDefaults(rows.defaultQuota());
-                observer.account(new AccountUsage(account, one.bytes(), one.withoutSize()));
+                AccountUsage limited = one.withDefaults(rows.defaultQuota().orDedicatedTablets(dedicatedTablets));
+                AccountState account = limited.account();
+                observer.account(limited);
                 change(account, one.bytes(), usage.settled())
                         .filter(any -> changes.size() < COMMANDS_MAX)
                         .ifPresent(changes::add);
@@ -106,12 +112,11 @@ public final class UsageDuty {
                 .limit(query.resourcesMax())
                 .map(this::withAge)
                 .toList();
-        List<AccountState> accounts =
-                rows.accounts().stream().map(AccountUsage::account).toList();
+
         boolean mayLackResources = resources.size() < query.resourcesMax() && !usage.hasAllResources();
         return new CatalogReply.Usage(
                 resources,
-                usage.accounts(accounts, query.accountsFrom(), query.accountsMax()),
+                usage.accounts(rows.accounts(), query.accountsFrom(), query.accountsMax()),
                 rows.defaultQuota(),
                 rows.incomplete() || !usage.complete() || mayLackResources);
     }
@@ -155,8 +160,8 @@ public final class UsageDuty {
         }
     }
 
-    private CatalogReply.Accounts accounts(String from, int countMax) {
-        return (CatalogReply.Accounts) cluster.query(TabletId.CATALOG, new CatalogQuery.ListAccounts(from, countMax))
+    private Reply ask(CatalogQuery query) {
+        return cluster.query(TabletId.CATALOG, query)
                 .orElseThrow(() -> ProposeFailure.unknown("the catalog does not answer"));
     }
 

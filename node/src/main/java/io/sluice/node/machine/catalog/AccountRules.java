@@ -5,11 +5,16 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.part.ShardQuota;
+import io.sluice.node.machine.part.StoredAccounts;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.quota.AccountState;
+import io.sluice.node.model.quota.AccountUsage;
 import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -17,9 +22,12 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.ClusterRow;
 import io.sluice.node.state.catalog.ResourceRow;
+import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The quotas of accounts, and the number of their resources.
@@ -36,22 +44,21 @@ final class AccountRules {
     private AccountRules() {}
 
     static Reply setQuota(CatalogCommand.SetQuota command, ApplyContext context) {
-        AccountState before = get(context.tx(), command.account());
-        put(context.tx(), new AccountState(before.id(), command.quota(), before.resources(), before.reachedBytes()));
+        StoredAccounts.change(context.tx(), command.account(), account -> account.withQuota(command.quota()));
         context.catalogChanged();
         return Reply.Done.DONE;
     }
 
     static Reply setReached(CatalogCommand.SetQuotaReached command, ApplyContext context) {
-        AccountState before = get(context.tx(), command.account());
-        put(context.tx(), new AccountState(before.id(), before.quota(), before.resources(), command.reachedBytes()));
+        StoredAccounts.change(
+                context.tx(), command.account(), account -> account.withReachedBytes(command.reachedBytes()));
         context.catalogChanged();
         return Reply.Done.DONE;
     }
 
     /** Why the account may not have another resource with this name; empty if it may. */
     static Optional<Reply> refusal(View view, ResourceName name) {
-        AccountState account = withDefaults(view, name.account());
+        AccountState account = StoredAccounts.withDefaults(view, name.account());
         long limit = account.quota().resources().orElse(Long.MAX_VALUE);
         if (!isCounted(name) || account.resources() < limit) {
             return Optional.empty();
@@ -64,7 +71,7 @@ final class AccountRules {
     /** The limits that a new resource gets. */
     static QueueLimits defaultLimits(View view, ResourceName name) {
         return name.kind() == ResourceKind.QUEUE
-                ? withDefaults(view, name.account()).quota().queueLimits()
+                ? StoredAccounts.withDefaults(view, name.account()).quota().queueLimits()
                 : QueueLimits.NONE;
     }
 
@@ -94,6 +101,7 @@ final class AccountRules {
     }
 
     static void retired(Tx tx, ResourceId resource, ResourceName name) {
+        ShardQuota.retired(tx, resource, name);
         if (resource.value() < counted(tx)) {
             count(tx, name, -1);
         }
@@ -109,7 +117,33 @@ final class AccountRules {
                     (key, account) -> accounts.add(account) && accounts.size() < countMax);
         }
         return new CatalogReply.Accounts(
-                accounts, get(view, AccountState.DEFAULT).quota(), isAllCounted(view));
+                accounts,
+                StoredAccounts.get(view, AccountState.DEFAULT).quota(),
+                isAllCounted(view) && ShardQuota.isAllCounted(view));
+    }
+
+    /** Pipes and dedicated tablets are few, so they are counted for each query. The sizes stay 0. */
+    static CatalogReply.Usage usage(View view, String from, int countMax) {
+        CatalogReply.Accounts page = list(view, from, countMax);
+        SortedMap<String, Long> pipes = new TreeMap<>();
+        view.scan(
+                StreamTables.PIPES,
+                new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
+                new Keys.TextIn(Keys.OfResource.END.resource(), ""),
+                (key, pipe) -> {
+                    pipes.merge(pipe.account(), 1L, Long::sum);
+                    return true;
+                });
+        SortedMap<String, Long> tablets = new TreeMap<>();
+        for (DedicatedTablet tablet : StoredPlacement.get(view).dedicated()) {
+            view.get(CatalogTables.RESOURCES, new Keys.OfResource(tablet.owner()))
+                    .ifPresent(owner -> tablets.merge(owner.name().account(), 1L, Long::sum));
+        }
+        List<AccountUsage> accounts = page.accounts().stream()
+                .map(one -> new AccountUsage(
+                        one, 0, 0, pipes.getOrDefault(one.id(), 0L), tablets.getOrDefault(one.id(), 0L)))
+                .toList();
+        return new CatalogReply.Usage(List.of(), accounts, page.defaultQuota(), !page.counted());
     }
 
     /** The hidden resources of pipes are bounded by the number of pipes. */
@@ -121,8 +155,7 @@ final class AccountRules {
 
     private static void count(Tx tx, ResourceName name, int change) {
         if (isCounted(name)) {
-            AccountState before = get(tx, name.account());
-            put(tx, new AccountState(before.id(), before.quota(), before.resources() + change, before.reachedBytes()));
+            StoredAccounts.change(tx, name.account(), account -> account.plus(change, 0));
         }
     }
 
@@ -138,21 +171,5 @@ final class AccountRules {
         return view.get(CatalogTables.CLUSTER, ONLY)
                 .map(ClusterRow::nextResource)
                 .orElse(1L);
-    }
-
-    private static AccountState withDefaults(View view, String id) {
-        return get(view, id).withDefaults(get(view, AccountState.DEFAULT).quota());
-    }
-
-    private static AccountState get(View view, String id) {
-        return view.get(CatalogTables.ACCOUNTS, new Keys.Text(id)).orElseGet(() -> AccountState.unused(id));
-    }
-
-    private static void put(Tx tx, AccountState account) {
-        if (account.equals(AccountState.unused(account.id()))) {
-            tx.delete(CatalogTables.ACCOUNTS, new Keys.Text(account.id()));
-        } else {
-            tx.put(CatalogTables.ACCOUNTS, new Keys.Text(account.id()), account);
-        }
     }
 }

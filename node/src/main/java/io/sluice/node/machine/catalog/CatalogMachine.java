@@ -10,6 +10,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.part.ShardQuota;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -70,6 +71,7 @@ public final class CatalogMachine implements KindRules {
             case CatalogCommand.Activate activate -> change(activate.resource(), State.RESERVED, State.ACTIVE, context);
             case CatalogCommand.Retire retire -> retire(retire, context);
             case CatalogCommand.Forget forget -> forget(forget, context);
+            case CatalogCommand.CancelReservation cancel -> cancelReservation(cancel.resource(), context);
             case CatalogCommand.AddTablets add -> PlacementRules.addTablets(add.count(), context);
             case CatalogCommand.ConfirmReplica confirm -> confirmReplica(confirm, context);
             case CatalogCommand.SetDraining set -> setDraining(set, context);
@@ -323,8 +325,19 @@ public final class CatalogMachine implements KindRules {
         return Reply.Done.DONE;
     }
 
+    private Reply cancelReservation(ResourceId stream, ApplyContext context) {
+        boolean unused = resource(context.tx(), stream)
+                        .filter(row -> row.state() == State.RESERVED)
+                        .isPresent()
+                && context.tx()
+                        .get(StreamTables.DEFINITIONS, new Keys.OfResource(stream))
+                        .isEmpty();
+        return unused ? retire(new CatalogCommand.Retire(stream), context) : Reply.Done.DONE;
+    }
+
     private Reply countResources(ApplyContext context) {
         AccountRules.countResources(context);
+        ShardQuota.countStreams(context);
         return Reply.Done.DONE;
     }
 

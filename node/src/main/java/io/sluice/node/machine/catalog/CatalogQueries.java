@@ -13,7 +13,6 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
-import io.sluice.node.model.quota.AccountUsage;
 import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
@@ -50,7 +49,7 @@ final class CatalogQueries {
             case CatalogQuery.GetName get -> getName(get, context);
             case CatalogQuery.ListHeld list -> listHeld(list, context);
             case CatalogQuery.ListAccounts list -> AccountRules.list(context.view(), list.from(), list.countMax());
-            case CatalogQuery.GetUsage get -> getUsage(get, context);
+            case CatalogQuery.GetUsage get -> AccountRules.usage(context.view(), get.accountsFrom(), get.accountsMax());
             case CatalogQuery.ListExpired list -> ExpiredQueues.list(list, context.view());
         };
     }
@@ -167,17 +166,6 @@ final class CatalogQueries {
                 TabletContents.of(context.view(), query.tablet(), max + 1).values();
         return new CatalogReply.Names(
                 held.stream().limit(max).map(ResourceRow::name).toList(), held.size() > max);
-    }
-
-    private Reply getUsage(CatalogQuery.GetUsage query, ReadContext context) {
-        CatalogReply.Accounts page = AccountRules.list(context.view(), query.accountsFrom(), query.accountsMax());
-        return new CatalogReply.Usage(
-                List.of(),
-                page.accounts().stream()
-                        .map(account -> new AccountUsage(account, 0, 0))
-                        .toList(),
-                page.defaultQuota(),
-                !page.counted());
     }
 
     private Reply getOrigin(ReadContext context) {

@@ -6,6 +6,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
+import io.sluice.node.machine.part.ShardQuota;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -54,10 +55,14 @@ final class DefinitionRules {
         if (reserved.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }
+        Optional<Reply> refusal = ShardQuota.refusal(command.stream(), 0, command.shardCount(), context);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         ShardPlan plan = new ShardPlan(tx, command.stream(), 0);
         plan.create(command.shardCount());
         StreamRevision none = new StreamRevision(0, true, 0, 0, plan.store(List.of()));
-        return revise(
+        Reply defined = revise(
                 command.stream(),
                 new StreamDefinition(
                         PipeOwner.prefix(reserved.get().name().kind())
@@ -70,6 +75,9 @@ final class DefinitionRules {
                         command.settings(),
                         command.tags()),
                 context);
+        ShardQuota.set(command.stream(), command.shardCount(), context);
+        ShardQuota.countStreams(context);
+        return defined;
     }
 
     static Reply changeRetention(StreamCommand.ChangeRetention command, ApplyContext context) {
@@ -131,6 +139,8 @@ final class DefinitionRules {
                     : new ShardPlan(context.tx(), command.stream(), revision.nextLayout())
                             .activate(context.nowMillis());
             context.unconfirmed(command.stream(), Long.MAX_VALUE);
+            // The reshard may have begun in an earlier format.
+            ShardQuota.set(command.stream(), open, context);
             return save(
                     command.stream(), definition.withShardCount(open).withRevision(revision.asConfirmed()), context);
         });
@@ -183,6 +193,11 @@ final class DefinitionRules {
             if (plan.isTooLarge()) {
                 return new Reply.Rejected(RejectionCode.TOO_MANY_SHARDS);
             }
+            Optional<Reply> refusal = ShardQuota.refusal(stream, definition.shardCount(), plan.openShards(), context);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+            ShardQuota.set(stream, plan.openShards(), context);
             // The closed shards tell when a layout ended, so there is no layout without any.
             if (!plan.changed().isEmpty()) {
                 revise(

@@ -5,6 +5,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.Pipe;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +21,9 @@ public final class FilterRules {
                 .map(rival -> new Reply.Rejected(RejectionCode.CONSUMER_GROUP_IN_USE, rival.name()));
     }
 
-    static Optional<Reply> refusal(ConsumerCommand command, ApplyContext context) {
+    static Optional<Reply> refusal(ConsumerCommand command, ResourceId source, ApplyContext context) {
         return context.moment().format() >= Format.FILTERS_ALONE
-                ? refusal(command, GroupQueries.pipes(context.tx()))
+                ? refusal(command, GroupQueries.pipesOf(context.tx(), source))
                 : Optional.empty();
     }
 

@@ -90,12 +90,15 @@ public final class GroupMachine implements KindRules {
     }
 
     private Reply createPipe(ConsumerCommand.CreatePipe command, ApplyContext context) {
-        if (GroupQueries.pipes(context.tx()).size() >= Limits.PIPES_MAX) {
-            return limit("cluster", Limits.PIPES_MAX, "pipes");
-        }
+        return PipeLimits.refusal(
+                        GroupQueries.pipes(context.tx()), command.pipe().account(), context)
+                .orElseGet(() -> addPipe(command, context));
+    }
+
+    private Reply addPipe(ConsumerCommand.CreatePipe command, ApplyContext context) {
         Pipe pipe = command.pipe();
         Reply created = pipe.route() instanceof PipeRoute.FromQueue
-                ? FilterRules.refusal(command, context).orElseGet(() -> createOfQueue(pipe, context))
+                ? FilterRules.refusal(command, pipe.source(), context).orElseGet(() -> createOfQueue(pipe, context))
                 : create(new ConsumerCommand.Create(pipe.source(), pipe.group(), command.positions()), context);
         if (created instanceof Reply.Done) {
             context.tx().put(StreamTables.PIPES, new Keys.TextIn(pipe.source(), pipe.group()), pipe);
@@ -126,7 +129,7 @@ public final class GroupMachine implements KindRules {
         return PipeResourceRules.create(
                 command,
                 context,
-                () -> createPipe(new ConsumerCommand.CreatePipe(command.pipe(), command.positions()), context));
+                () -> addPipe(new ConsumerCommand.CreatePipe(command.pipe(), command.positions()), context));
     }
 
     private Reply updatePipe(ConsumerCommand.UpdatePipe command, ApplyContext context) {
@@ -138,14 +141,14 @@ public final class GroupMachine implements KindRules {
                 .isPresent()) {
             return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, wanted.group());
         }
-        return FilterRules.refusal(command, context)
+        return FilterRules.refusal(command, wanted.source(), context)
                 .orElseGet(
                         () -> changePipe(key, pipe -> pipe.withSettingsOf(wanted, command.replacesSecret()), context));
     }
 
     /** Whoever pauses a pipe after a restore takes that pause over, so the end of the restore leaves it. */
     private Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
-        return FilterRules.refusal(command, context)
+        return FilterRules.refusal(command, command.source(), context)
                 .orElseGet(() -> changePipe(
                         new Keys.TextIn(command.source(), command.group()),
                         pipe -> pipe.withState(

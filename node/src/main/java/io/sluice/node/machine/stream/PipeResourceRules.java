@@ -42,9 +42,9 @@ final class PipeResourceRules {
                                 && other.name().equals(pipe.name())))) {
             return new Reply.Rejected(RejectionCode.RESOURCE_EXISTS);
         }
-        if (pipes.size() >= Limits.PIPES_MAX) {
-            return limit("A cluster can have at most " + Limits.PIPES_MAX
-                    + " pipes, with delivery streams, channels and queues on streams.");
+        Optional<Reply> refusal = PipeLimits.refusal(pipes, pipe.account(), context);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         Reply source = command.ownShards() > 0 ? defineSource(command, context) : checkSource(pipe, tx);
         Reply created = source instanceof Reply.Rejected ? source : createPipe.get();

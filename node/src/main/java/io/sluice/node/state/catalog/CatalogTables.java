@@ -98,6 +98,14 @@ public final class CatalogTables {
     public static final Table<Keys.Only, Long> COUNTED_RESOURCES =
             new Table<>(TableId.COUNTED_RESOURCES, Keys.ONLY, RowCodec.NUMBER);
 
+    /** The open shards that each stream adds to those of its account in {@link #ACCOUNTS}. */
+    public static final Table<Keys.OfResource, Long> COUNTED_SHARDS =
+            new Table<>(TableId.COUNTED_SHARDS, Keys.OF_RESOURCE, RowCodec.NUMBER);
+
+    /** The streams with a smaller number are in {@link #COUNTED_SHARDS}, unless they are retired. */
+    public static final Table<Keys.Only, Long> COUNTED_STREAMS =
+            new Table<>(TableId.COUNTED_STREAMS, Keys.ONLY, RowCodec.NUMBER);
+
     /** Absent until the first relocation. */
     public static final Table<Keys.Only, Relocation> RELOCATION =
             new Table<>(TableId.RELOCATION, Keys.ONLY, ProtobufRowCodec.of(CODEC.relocation()));
@@ -127,6 +135,8 @@ public final class CatalogTables {
             RESTORE_PAUSE,
             ACCOUNTS,
             COUNTED_RESOURCES,
+            COUNTED_SHARDS,
+            COUNTED_STREAMS,
             RELOCATION,
             EXPIRED);
 

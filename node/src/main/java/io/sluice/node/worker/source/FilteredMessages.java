@@ -39,7 +39,7 @@ final class FilteredMessages {
         waiting.clear();
         asking = true;
         var unused = context.services()
-                .pipes(context.services().step())
+                .pipes(context.services().step(), context.pipe().source())
                 .handle((pipes, thrown) -> thrown == null && isInForce(pipes))
                 .thenAcceptAsync(confirmed -> settle(receipts, confirmed), context.serial());
     }

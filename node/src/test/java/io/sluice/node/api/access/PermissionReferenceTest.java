@@ -41,8 +41,13 @@ final class PermissionReferenceTest {
     private static final String WITHOUT_TOPIC = ".*(SMS|Number|Platform|Endpoint|TestFilter).*";
 
     /** These services and methods have no action of their own. The introduction says what they need. */
-    private static final Set<String> WITHOUT_ACTION =
-            Set.of("DefinitionService", "IdentityService", "OverviewService", "Consume", "TransactWriteItems");
+    private static final Set<String> WITHOUT_ACTION = Set.of(
+            "DefinitionService",
+            "IdentityService",
+            "OverviewService",
+            "Consume",
+            "DescribeAccount",
+            "TransactWriteItems");
 
     private static final String INTRODUCTION = """
             # Permissions
@@ -83,7 +88,9 @@ final class PermissionReferenceTest {
             - `sluice:ReplacePolicy` lets a key
               [change a policy that denies it](../policies.md#if-a-policy-locks-you-out).
             - `OverviewService` shows the resources that the caller may both list and describe.
-            - `DefinitionService` and `IdentityService` need no permission.
+            - Setting `ExpiresAfter` on an existing queue also needs `sqs:DeleteQueue`, unless the value is 0.
+            - `DefinitionService` and `IdentityService` need no permission. Nor does `DescribeAccount`, which shows the
+              usage and the quota of the caller's own account.
 
             A call that lists all resources of a kind needs its action on the ARN with `*` as the name.
             Methods for SMS and push do not name a topic, so allow them on `*`.

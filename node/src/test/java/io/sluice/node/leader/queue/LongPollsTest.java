@@ -97,7 +97,7 @@ class LongPollsTest {
     void anAccountAtItsQuotaOfPollsLeavesTheRestToOthers() throws Exception {
         OptionalLong unset = OptionalLong.empty();
         AccountState limited =
-                new AccountState("111111111111", new Quota(unset, unset, OptionalLong.of(1), unset, unset), 0, 0);
+                new AccountState("111111111111", new Quota(unset, unset, OptionalLong.of(1), unset, unset), 0, 0, 0);
         CompletableFuture<Reply> beforeTheQuota = longPolls.enter(poll(10, 5_000), 10);
         owners.put(QUEUE, limited);
         LongPolls sameAccount = pollsOf(new ResourceId(8), limited);

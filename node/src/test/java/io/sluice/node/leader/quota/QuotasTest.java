@@ -19,6 +19,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.OneTablet;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
@@ -54,7 +55,7 @@ final class QuotasTest implements ClusterReader {
     private final Set<TabletId> silent = new HashSet<>();
     private final Refusals refusals = Refusals.of(new SimpleMeterRegistry());
     private long clockMillis;
-    private UsageDuty duty = new UsageDuty(this, () -> clockMillis, Runnable::run);
+    private UsageDuty duty = new UsageDuty(this, () -> clockMillis, Runnable::run, Limits.TABLETS_MAX);
 
     QuotasTest() {
         catalog.ear = effect -> cache.invalidate(List.of());
@@ -150,7 +151,7 @@ final class QuotasTest implements ClusterReader {
         round();
         silent.add(lost.tablet());
         if (leaderChanges) {
-            duty = new UsageDuty(this, () -> clockMillis, Runnable::run);
+            duty = new UsageDuty(this, () -> clockMillis, Runnable::run, Limits.TABLETS_MAX);
         }
 
         round();

@@ -1,6 +1,10 @@
 package io.sluice.client.cli.account;
 
 import io.sluice.api.v1.AccountQuota;
+import io.sluice.api.v1.DescribeAccountResponse;
+import io.sluice.api.v1.ListAccountsResponse;
+import io.sluice.client.AccountClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.UsageErrors;
@@ -66,6 +70,19 @@ public final class AccountCommands implements Runnable {
         @Option(names = "--queue-messages", paramLabel = "N", description = "The MaximumMessages of its new queues.")
         private @Nullable String queueMessages;
 
+        @Option(
+                names = "--pipes",
+                paramLabel = "N",
+                description = "Its pipes, with handlers, links, delivery streams, channels and queues on streams"
+                        + " (default: 200 if its resources are limited).")
+        private @Nullable String pipes;
+
+        @Option(names = "--shards", paramLabel = "N", description = "Its open shards.")
+        private @Nullable String shards;
+
+        @Option(names = "--dedicated-tablets", paramLabel = "N", description = "The tablets that its resources own.")
+        private @Nullable String dedicatedTablets;
+
         @Override
         public Integer call() {
             String owner = QuotaSetting.account(account);
@@ -84,6 +101,9 @@ public final class AccountCommands implements Runnable {
             read(QuotaSetting.LONG_POLLS, longPolls, given);
             read(QuotaSetting.QUEUE_BYTES, queueBytes, given);
             read(QuotaSetting.QUEUE_MESSAGES, queueMessages, given);
+            read(QuotaSetting.PIPES, pipes, given);
+            read(QuotaSetting.SHARDS, shards, given);
+            read(QuotaSetting.DEDICATED_TABLETS, dedicatedTablets, given);
             if (given.isEmpty()) {
                 throw new IllegalArgumentException("nothing to set: give an option such as --bytes 200G");
             }
@@ -105,7 +125,8 @@ public final class AccountCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Shows what each account uses, beside its quota.")
+            description =
+                    "Shows what each account uses, beside its quota. A key that may not list accounts sees its own.")
     static final class ListAll implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -113,9 +134,24 @@ public final class AccountCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                AccountsView view = new AccountsView(client.accounts().list());
+                AccountsView view = new AccountsView(visible(client.accounts()));
                 out.print(view::object, view::text);
             });
+        }
+
+        private static ListAccountsResponse visible(AccountClient accounts) {
+            try {
+                return accounts.list();
+            } catch (SluiceException.Rejected e) {
+                if (!e.code().startsWith("AccessDenied")) {
+                    throw e;
+                }
+                DescribeAccountResponse own = accounts.own();
+                return ListAccountsResponse.newBuilder()
+                        .addAccounts(own.getAccount())
+                        .setIncomplete(own.getIncomplete())
+                        .build();
+            }
         }
     }
 }

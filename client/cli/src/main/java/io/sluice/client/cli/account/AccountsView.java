@@ -11,15 +11,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Shows accounts beside their quotas, as text and as JSON. */
+/** Shows accounts beside their quotas, as text and as JSON. A listing without a default is that of one team. */
 record AccountsView(ListAccountsResponse listed) {
-    private static final List<String> HEAD =
-            List.of("ACCOUNT", "SIZE", "QUOTA", "RESOURCES", "QUOTA", "LONG POLLS", "QUEUE BYTES", "QUEUE MESSAGES");
+    private static final List<String> HEAD = List.of(
+            "ACCOUNT",
+            "SIZE",
+            "QUOTA",
+            "RESOURCES",
+            "QUOTA",
+            "LONG POLLS",
+            "QUEUE BYTES",
+            "QUEUE MESSAGES",
+            "PIPES",
+            "SHARDS",
+            "DEDICATED");
 
     String text() {
         List<List<String>> rows = new ArrayList<>();
         listed.getAccountsList().forEach(account -> rows.add(row(account)));
-        rows.add(defaultRow(listed.getDefaultQuota()));
+        if (listed.hasDefaultQuota()) {
+            rows.add(defaultRow(listed.getEffectiveDefaultQuota()));
+        }
         StringBuilder notes = new StringBuilder();
         for (AccountUsage account : listed.getAccountsList()) {
             if (account.getOverQuota()) {
@@ -46,7 +58,14 @@ record AccountsView(ListAccountsResponse listed) {
                 limit(QuotaSetting.RESOURCES, quota) + UsageText.share(account.getResources(), quota.getResources()),
                 limit(QuotaSetting.LONG_POLLS, quota),
                 limit(QuotaSetting.QUEUE_BYTES, quota),
-                limit(QuotaSetting.QUEUE_MESSAGES, quota));
+                limit(QuotaSetting.QUEUE_MESSAGES, quota),
+                used(account.getPipes(), QuotaSetting.PIPES, quota),
+                used(account.getShards(), QuotaSetting.SHARDS, quota),
+                used(account.getDedicatedTablets(), QuotaSetting.DEDICATED_TABLETS, quota));
+    }
+
+    private static String used(long count, QuotaSetting setting, AccountQuota quota) {
+        return count + (setting.in(quota).isPresent() ? " of " + limit(setting, quota) : "");
     }
 
     private static List<String> defaultRow(AccountQuota quota) {
@@ -58,12 +77,15 @@ record AccountsView(ListAccountsResponse listed) {
                 limit(QuotaSetting.RESOURCES, quota),
                 limit(QuotaSetting.LONG_POLLS, quota),
                 limit(QuotaSetting.QUEUE_BYTES, quota),
-                limit(QuotaSetting.QUEUE_MESSAGES, quota));
+                limit(QuotaSetting.QUEUE_MESSAGES, quota),
+                limit(QuotaSetting.PIPES, quota),
+                limit(QuotaSetting.SHARDS, quota),
+                limit(QuotaSetting.DEDICATED_TABLETS, quota));
     }
 
     private static String limit(QuotaSetting setting, AccountQuota quota) {
-        long limit = setting.in(quota).orElse(0);
-        return limit == 0 ? QuotaSetting.NONE : setting.shown(limit);
+        long limit = setting.in(quota).orElse(setting.unlimited());
+        return limit == setting.unlimited() ? QuotaSetting.NONE : setting.shown(limit);
     }
 
     Map<String, Object> object() {
@@ -80,13 +102,16 @@ record AccountsView(ListAccountsResponse listed) {
         Map<String, Object> object = Fields.of("account", account.getAccount(), "bytes", account.getBytes());
         object.put("messages_without_size", account.getMessagesWithoutSize());
         object.put("resources", account.getResources());
+        object.put("pipes", account.getPipes());
+        object.put("shards", account.getShards());
+        object.put("dedicated_tablets", account.getDedicatedTablets());
         object.put("over_quota", account.getOverQuota());
         object.put("quota", object(account.getQuota()));
         object.put("effective_quota", object(account.getEffectiveQuota()));
         return object;
     }
 
-    /** Has only the values that are set; 0 means no limit. */
+    /** Has only the values that are set, as the API has them. */
     static Map<String, Object> object(AccountQuota quota) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (QuotaSetting setting : QuotaSetting.values()) {

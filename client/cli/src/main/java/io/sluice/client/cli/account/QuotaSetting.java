@@ -14,9 +14,12 @@ public enum QuotaSetting {
     RESOURCES(AccountQuota.RESOURCES_FIELD_NUMBER),
     LONG_POLLS(AccountQuota.LONG_POLLS_FIELD_NUMBER),
     QUEUE_BYTES(AccountQuota.QUEUE_BYTES_FIELD_NUMBER),
-    QUEUE_MESSAGES(AccountQuota.QUEUE_MESSAGES_FIELD_NUMBER);
+    QUEUE_MESSAGES(AccountQuota.QUEUE_MESSAGES_FIELD_NUMBER),
+    PIPES(AccountQuota.PIPES_FIELD_NUMBER),
+    SHARDS(AccountQuota.SHARDS_FIELD_NUMBER),
+    DEDICATED_TABLETS(AccountQuota.DEDICATED_TABLETS_FIELD_NUMBER);
 
-    /** No limit, whatever the default quota says. The API has 0 for it. */
+    /** No limit, whatever the default quota says.  */
     static final String NONE = "none";
 
     private static final long VALUE_MAX = 1_000_000_000_000_000L;
@@ -58,7 +61,7 @@ public enum QuotaSetting {
     }
 
     /**
-     * Parses a limit, {@code none} as 0, or {@code default} as empty.
+     * Parses a limit, {@code none} as the API's value for that, or {@code default} as empty.
      *
      * @throws IllegalArgumentException with the cause
      */
@@ -67,14 +70,14 @@ public enum QuotaSetting {
             return OptionalLong.empty();
         }
         if (text.equals(NONE)) {
-            return OptionalLong.of(0);
+            return OptionalLong.of(unlimited());
         }
         if (!isSize() && !text.matches("[0-9]+")) {
             throw new IllegalArgumentException("'" + text + "' is not a whole number such as 500");
         }
         BigInteger value = isSize() ? BigInteger.valueOf(Sizes.parse(text)) : new BigInteger(text);
         // Whoever writes 0 may well want to allow nothing, and would allow everything.
-        if (value.signum() == 0) {
+        if (value.signum() == 0 && unlimited() == 0) {
             throw new IllegalArgumentException("the lowest limit is 1; for no limit write 'none'");
         }
         if (value.compareTo(BigInteger.valueOf(VALUE_MAX)) > 0) {
@@ -85,7 +88,7 @@ public enum QuotaSetting {
 
     /** The text or number that {@link #parse} reads back as this value. */
     public Object written(long value) {
-        if (value == 0) {
+        if (value == unlimited()) {
             return NONE;
         }
         return isSize() && value % 1024 == 0 ? Sizes.exact(value) : Long.valueOf(value);
@@ -94,6 +97,11 @@ public enum QuotaSetting {
     /** An amount or a limit above 0, for people. */
     String shown(long value) {
         return isSize() ? Sizes.rounded(value) : Long.toString(value);
+    }
+
+    /** The API's value for no limit. It is not 0 for what an account can do without. */
+    long unlimited() {
+        return this == PIPES || this == SHARDS || this == DEDICATED_TABLETS ? VALUE_MAX : 0;
     }
 
     private boolean isSize() {

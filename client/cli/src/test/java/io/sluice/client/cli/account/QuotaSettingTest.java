@@ -41,6 +41,12 @@ final class QuotaSettingTest {
         assertThat(AccountsView.object(after)).isEqualTo(Map.of("bytes", 2048L, "resources", 0L, "queue_bytes", 4L));
     }
 
+    @Test
+    void anAccountCanBeAllowedNoDedicatedTablet() {
+        assertThat(QuotaSetting.DEDICATED_TABLETS.parse("0")).hasValue(0);
+        assertThat(QuotaSetting.DEDICATED_TABLETS.parse("none")).hasValue(1_000_000_000_000_000L);
+    }
+
     @ParameterizedTest
     @EnumSource
     void whatIsWrittenReadsBack(QuotaSetting setting) {

@@ -58,23 +58,30 @@ final class UsageViewsTest {
     void anAccountStandsBesideTheQuotaThatAppliesToIt() {
         AccountQuota byDefault = AccountQuota.newBuilder()
                 .setResources(500)
+                .setPipes(200)
+                .setDedicatedTablets(0)
                 .setQueueBytes(20L << 30)
                 .build();
         AccountUsage.Builder account = AccountUsage.newBuilder()
                 .setAccount(ACCOUNT)
                 .setBytes(3L << 29)
                 .setResources(400)
+                .setPipes(3)
+                .setShards(12)
                 .setOverQuota(true)
                 .setEffectiveQuota(byDefault.toBuilder().setBytes(1L << 30).setQueueBytes(0));
         var listed = ListAccountsResponse.newBuilder()
                 .addAccounts(account)
                 .setDefaultQuota(byDefault)
+                .setEffectiveDefaultQuota(byDefault)
                 .setIncomplete(true);
 
-        assertThat(new AccountsView(listed.build()).text()).isEqualTo("""
-                ACCOUNT       SIZE     QUOTA          RESOURCES  QUOTA       LONG POLLS  QUEUE BYTES  QUEUE MESSAGES
-                111122223333  1.5 GiB  1 GiB (150 %)  400        500 (80 %)  none        none         none
-                default       -        none           -          500         none        20 GiB       none
+        assertThat(new AccountsView(listed.build()).text().replaceAll("  +", " | "))
+                .isEqualTo("""
+                ACCOUNT | SIZE | QUOTA | RESOURCES | QUOTA | LONG POLLS | QUEUE BYTES | QUEUE MESSAGES | PIPES | \
+                SHARDS | DEDICATED
+                111122223333 | 1.5 GiB | 1 GiB (150 %) | 400 | 500 (80 %) | none | none | none | 3 of 200 | 12 | 0 of 0
+                default | - | none | - | 500 | none | 20 GiB | none | 200 | none | 0
 
                 111122223333 is over its quota, so its writes are refused; see: sluice largest --account 111122223333
                 incomplete: a tablet did not answer, so sizes may be too low or old""");

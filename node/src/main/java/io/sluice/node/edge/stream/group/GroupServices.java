@@ -33,6 +33,7 @@ import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -180,6 +181,12 @@ public record GroupServices(
     /** All pipes of the cluster, from the leader of the catalog. */
     public CompletableFuture<List<Pipe>> pipes(ApiCall call) {
         return routing.query(call, TabletId.CATALOG, new ConsumerQuery.ListPipes())
+                .thenApply(reply -> ((ConsumerReply.Pipes) reply).pipes());
+    }
+
+    /** The pipes of one stream or queue, from the leader of the catalog. One of release 0.4.0 adds all others. */
+    public CompletableFuture<List<Pipe>> pipes(ApiCall call, ResourceId source) {
+        return routing.query(call, TabletId.CATALOG, new ConsumerQuery.ListPipes(Optional.of(source)))
                 .thenApply(reply -> ((ConsumerReply.Pipes) reply).pipes());
     }
 

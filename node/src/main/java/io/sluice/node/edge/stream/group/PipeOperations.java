@@ -73,7 +73,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
 
     /** A caller may send back the secret that it has listed, which needs no newer format, and masked URLs. */
     private CompletableFuture<ConsumerCommand> updating(ApiCall call, LocatedResource source, StreamPipe given) {
-        return services.pipes(call).thenApply(all -> {
+        return services.pipes(call, source.id()).thenApply(all -> {
             Optional<Pipe> before = all.stream()
                     .filter(pipe ->
                             pipe.source().equals(source.id()) && pipe.name().equals(given.getPipeName()))
@@ -113,7 +113,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
             shared.requireHandlerPermission(call);
         }
         return source(call, request.getStreamName(), request.getSourceQueueName())
-                .thenCompose(source -> services.pipes(call)
+                .thenCompose(source -> services.pipes(call, source.id())
                         .thenApply(all -> ListPipesResponse.newBuilder()
                                 .addAllPipes(all.stream()
                                         .filter(pipe -> pipe.source().equals(source.id())

@@ -9,7 +9,9 @@ import io.sluice.node.api.resource.Arn;
 import io.sluice.node.api.resource.LocatedResource;
 import io.sluice.node.api.stream.StreamErrors;
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
@@ -19,6 +21,8 @@ import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.leader.stream.ShardSetup;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -133,6 +137,23 @@ public final class StreamRouting extends ResourceRouting {
 
     public ShardMaps maps() {
         return maps;
+    }
+
+    /**
+     * Has the catalog define a reserved stream. If a quota refuses that, the reservation ends, because it would count as
+     * a resource and keep its dedicated tablets.
+     */
+    public CompletableFuture<Reply> define(ApiCall call, ResourceId reserved, RequestId id, Command command) {
+        return execute(call, TabletId.CATALOG, id, command)
+                .thenCompose(reply -> StreamErrors.isRejected(reply, RejectionCode.SHARDS_QUOTA_REACHED)
+                                || StreamErrors.isRejected(reply, RejectionCode.PIPES_QUOTA_REACHED)
+                        ? execute(
+                                        call,
+                                        TabletId.CATALOG,
+                                        RequestId.NONE,
+                                        new CatalogCommand.CancelReservation(reserved))
+                                .thenApply(_ -> reply)
+                        : CompletableFuture.completedFuture(reply));
     }
 
     /** Completes the revision that a command began, or throws the command's rejection. */
