@@ -20,7 +20,8 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// The limits of an account. An absent field takes the value of the default quota, and 0 means no limit.
+// The limits of an account. An absent field takes the value of the default quota. In the first five fields 0 means no
+// limit. In the others 0 allows nothing, and 10^15 means no limit.
 type AccountQuota struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// From so many stored bytes on, sends, publishes, puts and new schedules are refused, until fewer than 95 % are left.
@@ -33,8 +34,15 @@ type AccountQuota struct {
 	QueueBytes *int64 `protobuf:"varint,4,opt,name=queue_bytes,json=queueBytes,proto3,oneof" json:"queue_bytes,omitempty"`
 	// The `MaximumMessages` of a new queue that is created without one.
 	QueueMessages *int64 `protobuf:"varint,5,opt,name=queue_messages,json=queueMessages,proto3,oneof" json:"queue_messages,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// Pipes, with handlers, links, delivery streams, channels and queues on streams. If the default quota has no value
+	// either, an account with a limit on `resources` may have 200.
+	Pipes *int64 `protobuf:"varint,6,opt,name=pipes,proto3,oneof" json:"pipes,omitempty"`
+	// Open shards of its streams and delivery streams.
+	Shards *int64 `protobuf:"varint,7,opt,name=shards,proto3,oneof" json:"shards,omitempty"`
+	// Tablets that its resources own. If the default quota has no value either, `cluster.dedicatedTabletsPerAccount`.
+	DedicatedTablets *int64 `protobuf:"varint,8,opt,name=dedicated_tablets,json=dedicatedTablets,proto3,oneof" json:"dedicated_tablets,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *AccountQuota) Reset() {
@@ -98,6 +106,27 @@ func (x *AccountQuota) GetQueueBytes() int64 {
 func (x *AccountQuota) GetQueueMessages() int64 {
 	if x != nil && x.QueueMessages != nil {
 		return *x.QueueMessages
+	}
+	return 0
+}
+
+func (x *AccountQuota) GetPipes() int64 {
+	if x != nil && x.Pipes != nil {
+		return *x.Pipes
+	}
+	return 0
+}
+
+func (x *AccountQuota) GetShards() int64 {
+	if x != nil && x.Shards != nil {
+		return *x.Shards
+	}
+	return 0
+}
+
+func (x *AccountQuota) GetDedicatedTablets() int64 {
+	if x != nil && x.DedicatedTablets != nil {
+		return *x.DedicatedTablets
 	}
 	return 0
 }
@@ -268,9 +297,11 @@ type ListAccountsResponse struct {
 	// Empty on the last page.
 	NextToken string `protobuf:"bytes,3,opt,name=next_token,json=nextToken,proto3" json:"next_token,omitempty"`
 	// A tablet did not answer, so bytes may be missing or old.
-	Incomplete    bool `protobuf:"varint,4,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Incomplete bool `protobuf:"varint,4,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
+	// The limits of an account that has no values of its own. Absent fields have no limit.
+	EffectiveDefaultQuota *AccountQuota `protobuf:"bytes,5,opt,name=effective_default_quota,json=effectiveDefaultQuota,proto3" json:"effective_default_quota,omitempty"`
+	unknownFields         protoimpl.UnknownFields
+	sizeCache             protoimpl.SizeCache
 }
 
 func (x *ListAccountsResponse) Reset() {
@@ -331,6 +362,13 @@ func (x *ListAccountsResponse) GetIncomplete() bool {
 	return false
 }
 
+func (x *ListAccountsResponse) GetEffectiveDefaultQuota() *AccountQuota {
+	if x != nil {
+		return x.EffectiveDefaultQuota
+	}
+	return nil
+}
+
 // What an account uses, beside its quota.
 type AccountUsage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -348,8 +386,14 @@ type AccountUsage struct {
 	OverQuota bool `protobuf:"varint,6,opt,name=over_quota,json=overQuota,proto3" json:"over_quota,omitempty"`
 	// Messages of its queues that `bytes` leaves out, because they were sent before the cluster counted sizes.
 	MessagesWithoutSize int64 `protobuf:"varint,7,opt,name=messages_without_size,json=messagesWithoutSize,proto3" json:"messages_without_size,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// Pipes of all kinds.
+	Pipes int64 `protobuf:"varint,8,opt,name=pipes,proto3" json:"pipes,omitempty"`
+	// Open shards.
+	Shards int64 `protobuf:"varint,9,opt,name=shards,proto3" json:"shards,omitempty"`
+	// Tablets that its resources own.
+	DedicatedTablets int64 `protobuf:"varint,10,opt,name=dedicated_tablets,json=dedicatedTablets,proto3" json:"dedicated_tablets,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *AccountUsage) Reset() {
@@ -431,6 +475,119 @@ func (x *AccountUsage) GetMessagesWithoutSize() int64 {
 	return 0
 }
 
+func (x *AccountUsage) GetPipes() int64 {
+	if x != nil {
+		return x.Pipes
+	}
+	return 0
+}
+
+func (x *AccountUsage) GetShards() int64 {
+	if x != nil {
+		return x.Shards
+	}
+	return 0
+}
+
+func (x *AccountUsage) GetDedicatedTablets() int64 {
+	if x != nil {
+		return x.DedicatedTablets
+	}
+	return 0
+}
+
+// Request of DescribeAccount.
+type DescribeAccountRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeAccountRequest) Reset() {
+	*x = DescribeAccountRequest{}
+	mi := &file_sluice_api_v1_account_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeAccountRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeAccountRequest) ProtoMessage() {}
+
+func (x *DescribeAccountRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_account_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeAccountRequest.ProtoReflect.Descriptor instead.
+func (*DescribeAccountRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{6}
+}
+
+// Response of DescribeAccount.
+type DescribeAccountResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// That of the caller.
+	Account *AccountUsage `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"`
+	// A tablet did not answer, so bytes may be missing or old.
+	Incomplete    bool `protobuf:"varint,2,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeAccountResponse) Reset() {
+	*x = DescribeAccountResponse{}
+	mi := &file_sluice_api_v1_account_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeAccountResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeAccountResponse) ProtoMessage() {}
+
+func (x *DescribeAccountResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_account_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeAccountResponse.ProtoReflect.Descriptor instead.
+func (*DescribeAccountResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *DescribeAccountResponse) GetAccount() *AccountUsage {
+	if x != nil {
+		return x.Account
+	}
+	return nil
+}
+
+func (x *DescribeAccountResponse) GetIncomplete() bool {
+	if x != nil {
+		return x.Incomplete
+	}
+	return false
+}
+
 // Request of ListLargestResources.
 type ListLargestResourcesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -444,7 +601,7 @@ type ListLargestResourcesRequest struct {
 
 func (x *ListLargestResourcesRequest) Reset() {
 	*x = ListLargestResourcesRequest{}
-	mi := &file_sluice_api_v1_account_proto_msgTypes[6]
+	mi := &file_sluice_api_v1_account_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -456,7 +613,7 @@ func (x *ListLargestResourcesRequest) String() string {
 func (*ListLargestResourcesRequest) ProtoMessage() {}
 
 func (x *ListLargestResourcesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_account_proto_msgTypes[6]
+	mi := &file_sluice_api_v1_account_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -469,7 +626,7 @@ func (x *ListLargestResourcesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLargestResourcesRequest.ProtoReflect.Descriptor instead.
 func (*ListLargestResourcesRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{6}
+	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListLargestResourcesRequest) GetLimit() int32 {
@@ -499,7 +656,7 @@ type ListLargestResourcesResponse struct {
 
 func (x *ListLargestResourcesResponse) Reset() {
 	*x = ListLargestResourcesResponse{}
-	mi := &file_sluice_api_v1_account_proto_msgTypes[7]
+	mi := &file_sluice_api_v1_account_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -511,7 +668,7 @@ func (x *ListLargestResourcesResponse) String() string {
 func (*ListLargestResourcesResponse) ProtoMessage() {}
 
 func (x *ListLargestResourcesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_account_proto_msgTypes[7]
+	mi := &file_sluice_api_v1_account_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -524,7 +681,7 @@ func (x *ListLargestResourcesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLargestResourcesResponse.ProtoReflect.Descriptor instead.
 func (*ListLargestResourcesResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{7}
+	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListLargestResourcesResponse) GetResources() []*ResourceUsage {
@@ -571,7 +728,7 @@ type ResourceUsage struct {
 
 func (x *ResourceUsage) Reset() {
 	*x = ResourceUsage{}
-	mi := &file_sluice_api_v1_account_proto_msgTypes[8]
+	mi := &file_sluice_api_v1_account_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -583,7 +740,7 @@ func (x *ResourceUsage) String() string {
 func (*ResourceUsage) ProtoMessage() {}
 
 func (x *ResourceUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_account_proto_msgTypes[8]
+	mi := &file_sluice_api_v1_account_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -596,7 +753,7 @@ func (x *ResourceUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceUsage.ProtoReflect.Descriptor instead.
 func (*ResourceUsage) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{8}
+	return file_sluice_api_v1_account_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ResourceUsage) GetKind() string {
@@ -673,7 +830,7 @@ var File_sluice_api_v1_account_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_account_proto_rawDesc = "" +
 	"\n" +
-	"\x1bsluice/api/v1/account.proto\x12\rsluice.api.v1\"\x8c\x02\n" +
+	"\x1bsluice/api/v1/account.proto\x12\rsluice.api.v1\"\xa1\x03\n" +
 	"\fAccountQuota\x12\x19\n" +
 	"\x05bytes\x18\x01 \x01(\x03H\x00R\x05bytes\x88\x01\x01\x12!\n" +
 	"\tresources\x18\x02 \x01(\x03H\x01R\tresources\x88\x01\x01\x12\"\n" +
@@ -681,13 +838,19 @@ const file_sluice_api_v1_account_proto_rawDesc = "" +
 	"long_polls\x18\x03 \x01(\x03H\x02R\tlongPolls\x88\x01\x01\x12$\n" +
 	"\vqueue_bytes\x18\x04 \x01(\x03H\x03R\n" +
 	"queueBytes\x88\x01\x01\x12*\n" +
-	"\x0equeue_messages\x18\x05 \x01(\x03H\x04R\rqueueMessages\x88\x01\x01B\b\n" +
+	"\x0equeue_messages\x18\x05 \x01(\x03H\x04R\rqueueMessages\x88\x01\x01\x12\x19\n" +
+	"\x05pipes\x18\x06 \x01(\x03H\x05R\x05pipes\x88\x01\x01\x12\x1b\n" +
+	"\x06shards\x18\a \x01(\x03H\x06R\x06shards\x88\x01\x01\x120\n" +
+	"\x11dedicated_tablets\x18\b \x01(\x03H\aR\x10dedicatedTablets\x88\x01\x01B\b\n" +
 	"\x06_bytesB\f\n" +
 	"\n" +
 	"_resourcesB\r\n" +
 	"\v_long_pollsB\x0e\n" +
 	"\f_queue_bytesB\x11\n" +
-	"\x0f_queue_messages\"}\n" +
+	"\x0f_queue_messagesB\b\n" +
+	"\x06_pipesB\t\n" +
+	"\a_shardsB\x14\n" +
+	"\x12_dedicated_tablets\"}\n" +
 	"\x0fSetQuotaRequest\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x121\n" +
 	"\x05quota\x18\x02 \x01(\v2\x1b.sluice.api.v1.AccountQuotaR\x05quota\x12\x1d\n" +
@@ -697,7 +860,7 @@ const file_sluice_api_v1_account_proto_rawDesc = "" +
 	"\x13ListAccountsRequest\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x1d\n" +
 	"\n" +
-	"next_token\x18\x02 \x01(\tR\tnextToken\"\xd0\x01\n" +
+	"next_token\x18\x02 \x01(\tR\tnextToken\"\xa5\x02\n" +
 	"\x14ListAccountsResponse\x127\n" +
 	"\baccounts\x18\x01 \x03(\v2\x1b.sluice.api.v1.AccountUsageR\baccounts\x12@\n" +
 	"\rdefault_quota\x18\x02 \x01(\v2\x1b.sluice.api.v1.AccountQuotaR\fdefaultQuota\x12\x1d\n" +
@@ -705,7 +868,8 @@ const file_sluice_api_v1_account_proto_rawDesc = "" +
 	"next_token\x18\x03 \x01(\tR\tnextToken\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x04 \x01(\bR\n" +
-	"incomplete\"\xa8\x02\n" +
+	"incomplete\x12S\n" +
+	"\x17effective_default_quota\x18\x05 \x01(\v2\x1b.sluice.api.v1.AccountQuotaR\x15effectiveDefaultQuota\"\x83\x03\n" +
 	"\fAccountUsage\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x121\n" +
 	"\x05quota\x18\x02 \x01(\v2\x1b.sluice.api.v1.AccountQuotaR\x05quota\x12D\n" +
@@ -714,7 +878,17 @@ const file_sluice_api_v1_account_proto_rawDesc = "" +
 	"\tresources\x18\x05 \x01(\x03R\tresources\x12\x1d\n" +
 	"\n" +
 	"over_quota\x18\x06 \x01(\bR\toverQuota\x122\n" +
-	"\x15messages_without_size\x18\a \x01(\x03R\x13messagesWithoutSize\"M\n" +
+	"\x15messages_without_size\x18\a \x01(\x03R\x13messagesWithoutSize\x12\x14\n" +
+	"\x05pipes\x18\b \x01(\x03R\x05pipes\x12\x16\n" +
+	"\x06shards\x18\t \x01(\x03R\x06shards\x12+\n" +
+	"\x11dedicated_tablets\x18\n" +
+	" \x01(\x03R\x10dedicatedTablets\"\x18\n" +
+	"\x16DescribeAccountRequest\"p\n" +
+	"\x17DescribeAccountResponse\x125\n" +
+	"\aaccount\x18\x01 \x01(\v2\x1b.sluice.api.v1.AccountUsageR\aaccount\x12\x1e\n" +
+	"\n" +
+	"incomplete\x18\x02 \x01(\bR\n" +
+	"incomplete\"M\n" +
 	"\x1bListLargestResourcesRequest\x12\x14\n" +
 	"\x05limit\x18\x01 \x01(\x05R\x05limit\x12\x18\n" +
 	"\aaccount\x18\x02 \x01(\tR\aaccount\"z\n" +
@@ -735,11 +909,12 @@ const file_sluice_api_v1_account_proto_rawDesc = "" +
 	"\x17growth_bytes_per_second\x18\b \x01(\x01R\x14growthBytesPerSecond\x12#\n" +
 	"\rmaximum_bytes\x18\t \x01(\x03R\fmaximumBytes\x12)\n" +
 	"\x10maximum_messages\x18\n" +
-	" \x01(\x03R\x0fmaximumMessages2\xa7\x02\n" +
+	" \x01(\x03R\x0fmaximumMessages2\x89\x03\n" +
 	"\x0eAccountService\x12K\n" +
 	"\bSetQuota\x12\x1e.sluice.api.v1.SetQuotaRequest\x1a\x1f.sluice.api.v1.SetQuotaResponse\x12W\n" +
 	"\fListAccounts\x12\".sluice.api.v1.ListAccountsRequest\x1a#.sluice.api.v1.ListAccountsResponse\x12o\n" +
-	"\x14ListLargestResources\x12*.sluice.api.v1.ListLargestResourcesRequest\x1a+.sluice.api.v1.ListLargestResourcesResponseB:\n" +
+	"\x14ListLargestResources\x12*.sluice.api.v1.ListLargestResourcesRequest\x1a+.sluice.api.v1.ListLargestResourcesResponse\x12`\n" +
+	"\x0fDescribeAccount\x12%.sluice.api.v1.DescribeAccountRequest\x1a&.sluice.api.v1.DescribeAccountResponseB:\n" +
 	"\x10io.sluice.api.v1B\fAccountProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -754,7 +929,7 @@ func file_sluice_api_v1_account_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_account_proto_rawDescData
 }
 
-var file_sluice_api_v1_account_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_sluice_api_v1_account_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_sluice_api_v1_account_proto_goTypes = []any{
 	(*AccountQuota)(nil),                 // 0: sluice.api.v1.AccountQuota
 	(*SetQuotaRequest)(nil),              // 1: sluice.api.v1.SetQuotaRequest
@@ -762,28 +937,34 @@ var file_sluice_api_v1_account_proto_goTypes = []any{
 	(*ListAccountsRequest)(nil),          // 3: sluice.api.v1.ListAccountsRequest
 	(*ListAccountsResponse)(nil),         // 4: sluice.api.v1.ListAccountsResponse
 	(*AccountUsage)(nil),                 // 5: sluice.api.v1.AccountUsage
-	(*ListLargestResourcesRequest)(nil),  // 6: sluice.api.v1.ListLargestResourcesRequest
-	(*ListLargestResourcesResponse)(nil), // 7: sluice.api.v1.ListLargestResourcesResponse
-	(*ResourceUsage)(nil),                // 8: sluice.api.v1.ResourceUsage
+	(*DescribeAccountRequest)(nil),       // 6: sluice.api.v1.DescribeAccountRequest
+	(*DescribeAccountResponse)(nil),      // 7: sluice.api.v1.DescribeAccountResponse
+	(*ListLargestResourcesRequest)(nil),  // 8: sluice.api.v1.ListLargestResourcesRequest
+	(*ListLargestResourcesResponse)(nil), // 9: sluice.api.v1.ListLargestResourcesResponse
+	(*ResourceUsage)(nil),                // 10: sluice.api.v1.ResourceUsage
 }
 var file_sluice_api_v1_account_proto_depIdxs = []int32{
-	0, // 0: sluice.api.v1.SetQuotaRequest.quota:type_name -> sluice.api.v1.AccountQuota
-	5, // 1: sluice.api.v1.ListAccountsResponse.accounts:type_name -> sluice.api.v1.AccountUsage
-	0, // 2: sluice.api.v1.ListAccountsResponse.default_quota:type_name -> sluice.api.v1.AccountQuota
-	0, // 3: sluice.api.v1.AccountUsage.quota:type_name -> sluice.api.v1.AccountQuota
-	0, // 4: sluice.api.v1.AccountUsage.effective_quota:type_name -> sluice.api.v1.AccountQuota
-	8, // 5: sluice.api.v1.ListLargestResourcesResponse.resources:type_name -> sluice.api.v1.ResourceUsage
-	1, // 6: sluice.api.v1.AccountService.SetQuota:input_type -> sluice.api.v1.SetQuotaRequest
-	3, // 7: sluice.api.v1.AccountService.ListAccounts:input_type -> sluice.api.v1.ListAccountsRequest
-	6, // 8: sluice.api.v1.AccountService.ListLargestResources:input_type -> sluice.api.v1.ListLargestResourcesRequest
-	2, // 9: sluice.api.v1.AccountService.SetQuota:output_type -> sluice.api.v1.SetQuotaResponse
-	4, // 10: sluice.api.v1.AccountService.ListAccounts:output_type -> sluice.api.v1.ListAccountsResponse
-	7, // 11: sluice.api.v1.AccountService.ListLargestResources:output_type -> sluice.api.v1.ListLargestResourcesResponse
-	9, // [9:12] is the sub-list for method output_type
-	6, // [6:9] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	0,  // 0: sluice.api.v1.SetQuotaRequest.quota:type_name -> sluice.api.v1.AccountQuota
+	5,  // 1: sluice.api.v1.ListAccountsResponse.accounts:type_name -> sluice.api.v1.AccountUsage
+	0,  // 2: sluice.api.v1.ListAccountsResponse.default_quota:type_name -> sluice.api.v1.AccountQuota
+	0,  // 3: sluice.api.v1.ListAccountsResponse.effective_default_quota:type_name -> sluice.api.v1.AccountQuota
+	0,  // 4: sluice.api.v1.AccountUsage.quota:type_name -> sluice.api.v1.AccountQuota
+	0,  // 5: sluice.api.v1.AccountUsage.effective_quota:type_name -> sluice.api.v1.AccountQuota
+	5,  // 6: sluice.api.v1.DescribeAccountResponse.account:type_name -> sluice.api.v1.AccountUsage
+	10, // 7: sluice.api.v1.ListLargestResourcesResponse.resources:type_name -> sluice.api.v1.ResourceUsage
+	1,  // 8: sluice.api.v1.AccountService.SetQuota:input_type -> sluice.api.v1.SetQuotaRequest
+	3,  // 9: sluice.api.v1.AccountService.ListAccounts:input_type -> sluice.api.v1.ListAccountsRequest
+	8,  // 10: sluice.api.v1.AccountService.ListLargestResources:input_type -> sluice.api.v1.ListLargestResourcesRequest
+	6,  // 11: sluice.api.v1.AccountService.DescribeAccount:input_type -> sluice.api.v1.DescribeAccountRequest
+	2,  // 12: sluice.api.v1.AccountService.SetQuota:output_type -> sluice.api.v1.SetQuotaResponse
+	4,  // 13: sluice.api.v1.AccountService.ListAccounts:output_type -> sluice.api.v1.ListAccountsResponse
+	9,  // 14: sluice.api.v1.AccountService.ListLargestResources:output_type -> sluice.api.v1.ListLargestResourcesResponse
+	7,  // 15: sluice.api.v1.AccountService.DescribeAccount:output_type -> sluice.api.v1.DescribeAccountResponse
+	12, // [12:16] is the sub-list for method output_type
+	8,  // [8:12] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_account_proto_init() }
@@ -798,7 +979,7 @@ func file_sluice_api_v1_account_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_account_proto_rawDesc), len(file_sluice_api_v1_account_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

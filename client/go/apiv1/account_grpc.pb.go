@@ -21,13 +21,15 @@ const (
 	AccountService_SetQuota_FullMethodName             = "/sluice.api.v1.AccountService/SetQuota"
 	AccountService_ListAccounts_FullMethodName         = "/sluice.api.v1.AccountService/ListAccounts"
 	AccountService_ListLargestResources_FullMethodName = "/sluice.api.v1.AccountService/ListLargestResources"
+	AccountService_DescribeAccount_FullMethodName      = "/sluice.api.v1.AccountService/DescribeAccount"
 )
 
 // AccountServiceClient is the client API for AccountService service.
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// What accounts store, and their quotas. Each call needs the permission `sluice:NAME`. All work while disks are full.
+// What accounts store, and their quotas. Each call but DescribeAccount needs the permission `sluice:NAME`. All work
+// while disks are full.
 //
 // Bytes are those of the messages and records on one replica, without the tier. They are a few seconds old at most.
 type AccountServiceClient interface {
@@ -37,6 +39,8 @@ type AccountServiceClient interface {
 	ListAccounts(ctx context.Context, in *ListAccountsRequest, opts ...grpc.CallOption) (*ListAccountsResponse, error)
 	// Lists the resources that store the most bytes, of all accounts.
 	ListLargestResources(ctx context.Context, in *ListLargestResourcesRequest, opts ...grpc.CallOption) (*ListLargestResourcesResponse, error)
+	// Tells the usage and the quota of the caller's own account. Needs no permission.
+	DescribeAccount(ctx context.Context, in *DescribeAccountRequest, opts ...grpc.CallOption) (*DescribeAccountResponse, error)
 }
 
 type accountServiceClient struct {
@@ -77,11 +81,22 @@ func (c *accountServiceClient) ListLargestResources(ctx context.Context, in *Lis
 	return out, nil
 }
 
+func (c *accountServiceClient) DescribeAccount(ctx context.Context, in *DescribeAccountRequest, opts ...grpc.CallOption) (*DescribeAccountResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeAccountResponse)
+	err := c.cc.Invoke(ctx, AccountService_DescribeAccount_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // AccountServiceServer is the server API for AccountService service.
 // All implementations must embed UnimplementedAccountServiceServer
 // for forward compatibility.
 //
-// What accounts store, and their quotas. Each call needs the permission `sluice:NAME`. All work while disks are full.
+// What accounts store, and their quotas. Each call but DescribeAccount needs the permission `sluice:NAME`. All work
+// while disks are full.
 //
 // Bytes are those of the messages and records on one replica, without the tier. They are a few seconds old at most.
 type AccountServiceServer interface {
@@ -91,6 +106,8 @@ type AccountServiceServer interface {
 	ListAccounts(context.Context, *ListAccountsRequest) (*ListAccountsResponse, error)
 	// Lists the resources that store the most bytes, of all accounts.
 	ListLargestResources(context.Context, *ListLargestResourcesRequest) (*ListLargestResourcesResponse, error)
+	// Tells the usage and the quota of the caller's own account. Needs no permission.
+	DescribeAccount(context.Context, *DescribeAccountRequest) (*DescribeAccountResponse, error)
 	mustEmbedUnimplementedAccountServiceServer()
 }
 
@@ -109,6 +126,9 @@ func (UnimplementedAccountServiceServer) ListAccounts(context.Context, *ListAcco
 }
 func (UnimplementedAccountServiceServer) ListLargestResources(context.Context, *ListLargestResourcesRequest) (*ListLargestResourcesResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListLargestResources not implemented")
+}
+func (UnimplementedAccountServiceServer) DescribeAccount(context.Context, *DescribeAccountRequest) (*DescribeAccountResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeAccount not implemented")
 }
 func (UnimplementedAccountServiceServer) mustEmbedUnimplementedAccountServiceServer() {}
 func (UnimplementedAccountServiceServer) testEmbeddedByValue()                        {}
@@ -185,6 +205,24 @@ func _AccountService_ListLargestResources_Handler(srv interface{}, ctx context.C
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AccountService_DescribeAccount_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeAccountRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AccountServiceServer).DescribeAccount(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AccountService_DescribeAccount_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AccountServiceServer).DescribeAccount(ctx, req.(*DescribeAccountRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // AccountService_ServiceDesc is the grpc.ServiceDesc for AccountService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -203,6 +241,10 @@ var AccountService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListLargestResources",
 			Handler:    _AccountService_ListLargestResources_Handler,
+		},
+		{
+			MethodName: "DescribeAccount",
+			Handler:    _AccountService_DescribeAccount_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},
