@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches the queues of a tablet that have an ExpiresAfter, logs their idle time, and deletes them when it is over
- * (ADR 0042). It must see each call before the {@link PollDuty} does.
+ * (ADR 0043). It must see each call before the {@link PollDuty} does.
  */
 final class IdleDuty implements Duty {
     private static final Logger LOG = LoggerFactory.getLogger(IdleDuty.class);

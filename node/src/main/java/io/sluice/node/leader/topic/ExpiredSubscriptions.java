@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The work of the catalog's leader that ends the subscriptions of expired queues, on the topics of all accounts
- * (ADR 0042). A queue stays listed until every tablet was searched, so any step can be repeated. For one thread.
+ * (ADR 0043). A queue stays listed until every tablet was searched, so any step can be repeated. For one thread.
  */
 public final class ExpiredSubscriptions {
     public static final long ROUND_MILLIS = 500;

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the catalog does when a queue has expired (ADR 0042): it retires the queue, and lists it until its subscriptions
+ * What the catalog does when a queue has expired (ADR 0043): it retires the queue, and lists it until its subscriptions
  * have ended. Subscriptions name a queue by its name. So that name is held meanwhile, or a new queue could subscribe
  * and lose its subscription. The hold runs out, because a topic's tablet can be down for long. A new queue then takes
  * the name off the list, and inherits the subscriptions that are left.

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The rules of queues with an ExpiresAfter (ADR 0042). Only a leader sees polls that find nothing, so it measures the
+ * The rules of queues with an ExpiresAfter (ADR 0043). Only a leader sees polls that find nothing, so it measures the
  * idle time, and these rules keep what it reports.
  *
  * <p>Invariant: a report takes effect only if nothing has changed the idle time since the leader learnt it.
