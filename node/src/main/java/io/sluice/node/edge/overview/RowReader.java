@@ -55,6 +55,7 @@ final class RowReader {
     private final String region;
     private final boolean countsRecords;
     private final Supplier<List<Pipe>> pipes;
+    private final Supplier<Map<ResourceId, List<Pipe>>> pipesBySource;
 
     /** Subscriptions and shard leases that may still be read. */
     private int detailsLeft = DETAILS_MAX;
@@ -69,6 +70,7 @@ final class RowReader {
                 () -> replicas.read(TabletId.CATALOG, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
                         .map(ConsumerReply.Pipes::pipes)
                         .orElse(List.of()));
+        this.pipesBySource = Suppliers.memoize(() -> pipes.get().stream().collect(Collectors.groupingBy(Pipe::source)));
     }
 
     boolean isIncomplete() {
@@ -250,7 +252,7 @@ final class RowReader {
     }
 
     private void addPipes(LocatedResource source, ResourceSummary.Builder summary) {
-        pipes.get().stream().filter(pipe -> pipe.source().equals(source.id())).forEach(pipe -> {
+        pipesBySource.get().getOrDefault(source.id(), List.of()).forEach(pipe -> {
             if (isFailing(pipe)) {
                 summary.setFailingPipe(pipe.name()).setPipeError(pipe.lastError());
             }

@@ -86,6 +86,7 @@ final class IdleDuty implements Duty {
             case QueueCommand.Receive receive ->
                 afterUse(receive.queue(), () -> polls.serve(call).orElseThrow());
             case QueueCommand.Delete delete -> noteUse(delete.queue());
+            case QueueCommand.DeleteAndSend delete -> noteUse(delete.queue());
             case QueueCommand.ChangeVisibility change -> noteUse(change.queue());
             default -> Optional.empty();
         };

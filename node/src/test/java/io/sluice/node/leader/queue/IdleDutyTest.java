@@ -72,7 +72,7 @@ final class IdleDutyTest {
 
     @Test
     void emptyReceivesKeepAQueueAndLogNothing() throws Exception {
-        pass(10 * PERIOD, () -> receive(0));
+        pass(10 * PERIOD, () -> receive(0).join());
 
         assertThat(tablet.proposed).isEmpty();
         assertThat(secondsUntilExpiry()).isBetween(PERIOD, PERIOD + LATE_MAX);

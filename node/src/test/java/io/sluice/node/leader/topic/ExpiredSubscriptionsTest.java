@@ -80,7 +80,7 @@ final class ExpiredSubscriptionsTest implements Router {
                 throw new IllegalStateException("the leader has died");
             }
         };
-        catchThrowable(() -> new ExpiredSubscriptions(catalog, this).round());
+        var unused = catchThrowable(() -> new ExpiredSubscriptions(catalog, this).round());
         assertThat(calls).isGreaterThanOrEqualTo(last);
 
         afterCall = _ -> {};

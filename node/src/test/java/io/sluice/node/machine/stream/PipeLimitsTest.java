@@ -1,26 +1,27 @@
 package io.sluice.node.machine.stream;
 
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.ConsumerCommand;
-import io.sluice.node.model.Limits;
-import java.util.List;
-import io.sluice.node.model.NodeId;
-import io.sluice.node.leader.OneTablet;
-import java.util.OptionalLong;
-import io.sluice.node.model.stream.Pipe;
-import io.sluice.record.v1.PipeHandlerRecord;
-import io.sluice.record.v1.PipeRecord;
-import io.sluice.node.model.quota.Quota;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.leader.OneTablet;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
-import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.Quota;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.state.stream.StreamTables;
+import io.sluice.record.v1.PipeHandlerRecord;
+import io.sluice.record.v1.PipeRecord;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** How many pipes a cluster and its accounts may have. */
 final class PipeLimitsTest {
@@ -49,7 +50,13 @@ final class PipeLimitsTest {
 
     private int createUntil(RejectionCode refusal, String account) {
         for (int created = 0; created <= Limits.PIPES_MAX; created++) {
-            PipeRecord stored = PipeRecord.newBuilder().setAccount(account).setFromQueue(true).setStream(QUEUE.value()).setName(account + "-" + created).setHandler(PipeHandlerRecord.getDefaultInstance()).build();
+            PipeRecord stored = PipeRecord.newBuilder()
+                    .setAccount(account)
+                    .setFromQueue(true)
+                    .setStream(QUEUE.value())
+                    .setName(account + "-" + created)
+                    .setHandler(PipeHandlerRecord.getDefaultInstance())
+                    .build();
             Pipe pipe = StreamTables.PIPES.rows().decode(stored.toByteArray());
             if (catalog.apply(new ConsumerCommand.CreatePipe(pipe, List.of())) instanceof Reply.Rejected rejected) {
                 assertThat(rejected.code()).isEqualTo(refusal);
