@@ -175,7 +175,10 @@ async function findWhatFillsTheDisksAndLimitIt() {
   await call('Queue/CreateQueue', { queueName: 'forgotten' });
   await call('Queue/SendMessage', { queueUrl: 'forgotten', messageBody: 'x'.repeat(1 << 20) });
   const { account } = await call('Identity/GetCallerIdentity', {});
-  await call('Account/SetQuota', { account, quota: { bytes: String(200 * 2 ** 30), longPolls: '5000', shards: '900' } });
+  await call('Account/SetQuota', {
+    account,
+    quota: { bytes: String(200 * 2 ** 30), longPolls: '5000', shards: '900' },
+  });
 
   // The nodes' own disks cannot be filled here.
   await page.route('**/ListNodes', async (route) => {

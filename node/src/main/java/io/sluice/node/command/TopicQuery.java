@@ -91,7 +91,7 @@ public sealed interface TopicQuery extends Query {
      */
     record ListEntries(ResourceId topic, String prefix, String after, int countMax) implements TopicQuery {}
 
-    /** Searches a page of a tablet's subscriptions for these queues. Replies with {@link TopicReply.QueueSubscriptions}. */
+    /** Searches a page of subscriptions for these queues. Replies with {@link TopicReply.QueueSubscriptions}. */
     record SubscriptionsOf(List<ExpiredQueue> queues, EndpointPosition from) implements TopicQuery {
         public SubscriptionsOf {
             queues = List.copyOf(queues);

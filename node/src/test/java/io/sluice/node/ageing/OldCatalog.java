@@ -21,7 +21,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.machine.part.StoredAccounts;
+import io.sluice.node.machine.quota.StoredAccounts;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;

@@ -107,7 +107,7 @@ public final class ExpiredSubscriptions {
                                 .orElseGet(CompletableFuture::allOf)));
     }
 
-    /** The hold comes after the search and outlasts the command, so no new queue can have asked for this subscription. */
+    /** The hold follows the search and outlasts the command, so no new queue can have asked for this subscription. */
     private CompletableFuture<Reply> unsubscribe(TabletId tablet, TopicReply.QueueSubscription found) {
         long deadlineNanos = deadline();
         return execute(TabletId.CATALOG, new CatalogCommand.HoldExpiredName(found.queue()), deadlineNanos)

@@ -10,7 +10,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
-import io.sluice.node.machine.part.ShardQuota;
+import io.sluice.node.machine.quota.ShardQuota;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;

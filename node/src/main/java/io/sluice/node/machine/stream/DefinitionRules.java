@@ -6,7 +6,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
-import io.sluice.node.machine.part.ShardQuota;
+import io.sluice.node.machine.quota.ShardQuota;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;

@@ -3,7 +3,7 @@ package io.sluice.node.machine.stream;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
-import io.sluice.node.machine.part.StoredAccounts;
+import io.sluice.node.machine.quota.StoredAccounts;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.stream.Pipe;

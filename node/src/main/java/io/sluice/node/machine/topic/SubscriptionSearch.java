@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One step of a search for the subscriptions of queues in all topics of a tablet. No index leads from a queue to them. */
+/** One step of a search for the subscriptions of queues in all topics of a tablet. They have no index by queue. */
 final class SubscriptionSearch {
     private static final int SCANNED_MAX = 1_000;
     /** The caller ends them at once. */

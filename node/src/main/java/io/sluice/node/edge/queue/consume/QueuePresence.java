@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the queue of a stream from expiring while the stream does not poll, because it has no credit or its client
- * reads nothing. The queue's leader holds each call, and logs none. Runs in the stream's {@code SynchronizationContext}.
+ * reads nothing. The leader holds each call, and logs none. Runs in the stream's {@code SynchronizationContext}.
  */
 final class QueuePresence {
     /** Most pauses between two polls are shorter. Well below the shortest ExpiresAfter. */

@@ -152,6 +152,10 @@ public final class QueueErrors {
                 "You must wait 60 seconds after deleting a queue before you can create another with the same name.");
     }
 
+    private static ApiError stillBeingDeleted(ResourceName queue) {
+        return new ApiError(ErrorShape.SERVICE_UNAVAILABLE, "Queue " + queue.name() + " is still being deleted. Try again.");
+    }
+
     public static ApiError tooManyTags(ResourceName queue) {
         return invalid("Too many tags added for queue " + queue.name() + ".");
     }
@@ -262,10 +266,7 @@ public final class QueueErrors {
                         ErrorShape.QUEUE_NAME_EXISTS,
                         "A queue already exists with the same name and a different value for attribute " + detail);
             case DELETED_RECENTLY -> deletedRecently();
-            case NAME_HELD ->
-                new ApiError(
-                        ErrorShape.SERVICE_UNAVAILABLE,
-                        "Queue " + queue.name() + " is still being deleted. Try again.");
+            case NAME_HELD -> stillBeingDeleted(queue);
             case PURGE_IN_PROGRESS ->
                 new ApiError(
                         ErrorShape.PURGE_QUEUE_IN_PROGRESS,

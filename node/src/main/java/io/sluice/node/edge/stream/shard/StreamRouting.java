@@ -140,8 +140,8 @@ public final class StreamRouting extends ResourceRouting {
     }
 
     /**
-     * Has the catalog define a reserved stream. If a quota refuses that, the reservation ends, because it would count as
-     * a resource and keep its dedicated tablets.
+     * Has the catalog define a reserved stream. If a quota refuses that, the reservation ends, because it would count
+     * as a resource and keep its dedicated tablets.
      */
     public CompletableFuture<Reply> define(ApiCall call, ResourceId reserved, RequestId id, Command command) {
         return execute(call, TabletId.CATALOG, id, command)

@@ -1,4 +1,4 @@
-package io.sluice.node.machine.part;
+package io.sluice.node.machine.quota;
 
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;

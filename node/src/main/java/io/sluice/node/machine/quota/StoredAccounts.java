@@ -1,4 +1,4 @@
-package io.sluice.node.machine.part;
+package io.sluice.node.machine.quota;
 
 import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.state.Keys;
