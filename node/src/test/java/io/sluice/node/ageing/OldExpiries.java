@@ -63,8 +63,9 @@ final class OldExpiries {
                 number -> new QueueCommand.Create(queue(number), "q", map("ExpiresAfter", "60"), map()),
                 tablet::applyTogether);
         inBatches(size, number -> new QueueCommand.NoteIdle(queue(number), 0, 15_000), tablet::applyTogether);
+        // So many that the smaller state fills a part of the relocation.
         inBatches(
-                size,
+                3 * size,
                 _ -> new Outgoing(OldQueues.BODY, OldQueues.BODY.size(), OptionalLong.empty()),
                 messages -> tablet.apply(new QueueCommand.Send(OldQueues.QUEUE, messages)));
     }

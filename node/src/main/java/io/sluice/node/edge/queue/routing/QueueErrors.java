@@ -153,7 +153,8 @@ public final class QueueErrors {
     }
 
     private static ApiError stillBeingDeleted(ResourceName queue) {
-        return new ApiError(ErrorShape.SERVICE_UNAVAILABLE, "Queue " + queue.name() + " is still being deleted. Try again.");
+        return new ApiError(
+                ErrorShape.SERVICE_UNAVAILABLE, "Queue " + queue.name() + " is still being deleted. Try again.");
     }
 
     public static ApiError tooManyTags(ResourceName queue) {
