@@ -5,7 +5,7 @@ The messages of the API are in `sluice.api.v1`, and the client for asyncio is `s
 
 from ._client import Client
 from ._delivery import Delivery, current_delivery
-from ._errors import SluiceError
+from ._errors import Reject, SluiceError
 from ._member import Batch, GroupMember
 from ._producers import Publisher, Putter, Sender
 from ._settings import Settings
@@ -18,6 +18,7 @@ __all__ = [
     "GroupMember",
     "Publisher",
     "Putter",
+    "Reject",
     "Sender",
     "Settings",
     "SluiceError",

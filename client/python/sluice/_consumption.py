@@ -9,7 +9,7 @@ from concurrent.futures import Future
 from contextlib import suppress
 
 from ._delivery import Delivery
-from ._errors import SluiceError
+from ._errors import Reject, SluiceError
 from ._failover import Failover, pause_seconds
 from ._handling import TICK_SECONDS, Handling, Options
 from ._stream import Patience, Stream
@@ -21,7 +21,8 @@ _PING_TICKS = 20
 # After the last handler: enough to leave a silent node.
 _SETTLING_SECONDS_MAX = 8.0
 _CLOSING_SECONDS_MAX = 2.0
-_REASON_CHARS_MAX = 256
+# How a node of 0.4.0 ends a stream that has outputs.
+_UNKNOWN_STEP = "A step of the stream has no content."
 
 
 class Consumption:
@@ -52,10 +53,14 @@ class Consumption:
         """Thread-safe, like the next two."""
         if error is None:
             return self._events.put(lambda: self._handling.finish(delivery, None))
+        if isinstance(error, Reject) and not delivery.cancel_reason:
+            why = str(error).encode(errors="replace").decode()
+            _log.warning("message %s is rejected: %s", delivery.message.message_id, why)
+            return self._events.put(lambda: self._handling.finish(delivery, why, rejected=True))
         if not delivery.cancel_reason:
             _log.error("message %s failed", delivery.message.message_id, exc_info=error)
         reason = f"{delivery.cancel_reason}: " * bool(delivery.cancel_reason) + _describe(error)
-        self._events.put(lambda: self._handling.finish(delivery, reason[:_REASON_CHARS_MAX]))
+        self._events.put(lambda: self._handling.finish(delivery, reason))
 
     def fail(self, error: BaseException, unhandled: Delivery | None = None) -> None:
         """Stops, and ends with this error."""
@@ -162,13 +167,15 @@ class Consumption:
                 self._handling.receive(message, now)
         elif sent := self._handling.settlements.unanswered.pop(response.outcome.tag, None):
             self._failures = 0
-            self._handling.answered(sent, response.outcome)
+            self._handling.answered(sent, response.outcome, time.monotonic())
 
     def _stream_ended(self, error: SluiceError) -> None:
         self._stream, self._started = None, False
         self._handling.stream_ended()
         self._connect_at = time.monotonic() + pause_seconds(self._failures)
         self._failures += 1
+        if error.message == _UNKNOWN_STEP:
+            error = SluiceError("UnsupportedOperation", "the node is too old for outputs; upgrade the cluster")
         if not error.temporary:
             self._refused = True
             self.fail(error)

@@ -5,20 +5,31 @@ import threading
 from collections import Counter, deque
 from collections.abc import Callable
 from contextvars import ContextVar
+from typing import Unpack
 
+from ._errors import require_text
+from ._outputs import Outputs, QueueOutputFields, TopicOutputFields
+from .api.v1.queue_outputs_pb2 import Output
 from .api.v1.queue_pb2 import Message
 
 
 class Stage(enum.Enum):
     WAITING = enum.auto()
     RUNNING = enum.auto()
+    SENDING = enum.auto()
+    """Handled, and being deleted with its outputs. It keeps its lease, and its message group waits."""
     SETTLING = enum.auto()
 
 
 class Delivery:
-    """One receive of a message."""
+    """One receive of a message. Its outputs are sent if, and only if, this receive deletes the message.
+
+    Adding one raises `ValueError` beyond 10 outputs or 1 MiB, and `RuntimeError` after the handler has ended. If the
+    cluster refuses one, the handler has failed.
+    """
 
     def __init__(self, message: Message, now: float, lease_seconds: int) -> None:
+        message.first_message_id = message.first_message_id or message.message_id
         self.message = message
         self.cancelled = threading.Event()
         """Set when the handler should give up. The message then comes again, even if the handler returns."""
@@ -29,8 +40,20 @@ class Delivery:
         self._stage, self._since = Stage.WAITING, now
         self._lease_end = now + lease_seconds
         self._extending = self._lost = self._returning = False
-        self._failed_requests = 0
+        self._failed_requests = self._failed_sends = 0
         self._on_cancel: Callable[[], object] | None = None
+        self._outputs = Outputs()
+        self._send_again_at: float | None = None
+
+    def send(self, queue: str, body: str, **fields: Unpack[QueueOutputFields]) -> None:
+        """Adds an output for a queue, given by its name or URL. Never blocks."""
+        require_text(body)
+        self._outputs.add(Output(queue_url=queue, message_body=body, **fields))
+
+    def publish(self, topic: str, message: str, **fields: Unpack[TopicOutputFields]) -> None:
+        """Adds an output for a topic, given by its name or ARN. Never blocks."""
+        require_text(message)
+        self._outputs.add(Output(topic_arn=topic, message_body=message, **fields))
 
     def _cancel(self, reason: str) -> None:
         if not self.cancel_reason:

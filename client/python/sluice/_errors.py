@@ -22,6 +22,21 @@ class SluiceError(Exception):
         return self.code in _PASSING or self.code in NODE_FAILED
 
 
+class Reject(Exception):
+    """Raised by a handler whose message can never succeed. It becomes a dead letter at once, with this reason.
+
+    Without a dead-letter queue the message has failed like any other.
+    """
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(reason)
+
+
+def require_text(body: object) -> None:
+    if not isinstance(body, str | bytes):
+        raise TypeError(f"a message's body is a str, not {type(body).__name__}; serialize it, as with json.dumps")
+
+
 def convert(cause: grpc.RpcError) -> SluiceError:
     assert isinstance(cause, grpc.Call)
     codes = [str(item.value) for item in cause.trailing_metadata() or () if item.key == "sluice-error-code"]

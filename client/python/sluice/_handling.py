@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from ._delivery import Backlog, Delivery, Stage
 from ._settlements import Kind, Sent, Settlements, Step
 from .api.v1 import queue_pb2 as api
+from .api.v1.queue_messages_pb2 import BatchResultErrorEntry
 
 TICK_SECONDS = 0.1
 
@@ -20,6 +21,8 @@ _SUCCESS_DECAY = 0.8
 # So many handlers that ignore their timeout leave their place to others.
 _ABANDONED_MAX = 100
 _FAILED_REQUESTS_MAX = 5
+_SEND_PAUSE_SECONDS_MAX = 2.0
+_REASON_CHARS_MAX = 256
 # A node hides a message for at most 12 hours from its receive.
 _RETRY_SECONDS_MAX = 11 * 3600
 
@@ -34,6 +37,8 @@ class Options:
     timeout: float | None
     drain_seconds: float
     name: str | None
+    default_delay: bool = False
+    """Whether a queue's RetryPolicy replaces the retry delay."""
 
     def __post_init__(self) -> None:
         for name in ("concurrency", "batch", "lease_seconds", "retry_seconds", "retry_seconds_max"):
@@ -74,7 +79,7 @@ class Handling:
         self._waiting = self._abandoned = 0
         self._successes = 0.0
         self._stopped_at: float | None = None
-        self._warned_of_denial = False
+        self._warned_of_denial = self._warned_of_waiting_outputs = False
 
     def wanted(self, open_credit: int) -> int:
         """Credit to grant: a message for each handler, and as many as they finish in half a second.
@@ -107,7 +112,7 @@ class Handling:
             self.running += 1
             self._start_handler(delivery)
 
-    def finish(self, delivery: Delivery, failure: str | None, seen: bool = True) -> None:
+    def finish(self, delivery: Delivery, failure: str | None, seen: bool = True, rejected: bool = False) -> None:
         """A handler has ended. One that returns after it was cancelled may have left its work unfinished."""
         if delivery._stage is not Stage.RUNNING:
             self._abandoned -= 1
@@ -115,17 +120,25 @@ class Handling:
         self.running -= 1
         if failure is None and delivery.cancel_reason:
             failure = f"{delivery.cancel_reason}: the handler was cancelled"
-        if failure is None:
+        if failure is not None:
+            self._give_back(delivery)
+            release = self._release(delivery, failure, rejected and not delivery.cancel_reason)
+            self._settle(delivery, release if seen else Step(Kind.UNSEEN))
+        elif delivery._outputs.all:
+            delivery._stage = Stage.SENDING
+            self.settlements.add(Step(Kind.SEND), delivery)
+            return
+        else:
             self._successes += 1
             self._settle(delivery, Step(Kind.ACKNOWLEDGE))
-        else:
-            self._give_back(delivery)
-            release = Step(Kind.RELEASE, self._options.retry_delay(delivery.message), failure)
-            self._settle(delivery, release if seen else Step(Kind.UNSEEN))
         self._backlog.finish(delivery)
 
-    def answered(self, sent: Sent, outcome: api.ConsumeOutcome) -> None:
+    def answered(self, sent: Sent, outcome: api.ConsumeOutcome, now: float) -> None:
         failures = {failure.id: failure for failure in outcome.failed}
+        if sent.step.kind is Kind.SEND:
+            for delivery in sent.deliveries:
+                self._outputs_answered(delivery, failures.get(delivery.message.receipt_handle), now)
+            return
         if outcome.failed and outcome.failed[0].code.startswith("AccessDenied") and not self._warned_of_denial:
             self._warned_of_denial = True
             _log.warning("cannot extend leases or delay retries: %s", outcome.failed[0].message)
@@ -151,6 +164,9 @@ class Handling:
         for delivery in list(self.held):
             if delivery._stage is Stage.RUNNING:
                 self._watch_handler(delivery, now)
+            elif delivery._send_again_at is not None and now >= delivery._send_again_at:
+                delivery._send_again_at = None
+                self.settlements.add(Step(Kind.SEND), delivery)
             elif now - delivery._since > _WAITING_SECONDS_MAX:
                 self._give_back_if_waiting(delivery)
             if delivery._stage is not Stage.SETTLING and not delivery._lost:
@@ -172,6 +188,34 @@ class Handling:
         for delivery in self.held:
             if delivery._stage is Stage.RUNNING:
                 delivery._cancel("stop")
+
+    def _outputs_answered(self, delivery: Delivery, failure: BatchResultErrorEntry | None, now: float) -> None:
+        if failure and not failure.sender_fault:
+            if not self._warned_of_waiting_outputs:
+                self._warned_of_waiting_outputs = True
+                _log.warning("outputs wait, and are sent again: %s", failure.message)
+            pause = TICK_SECONDS * (1 << min(delivery._failed_sends, 16))
+            delivery._send_again_at = now + min(pause, _SEND_PAUSE_SECONDS_MAX)
+            delivery._failed_sends += 1
+            return
+        delivery._stage = Stage.SETTLING
+        if failure is None:
+            self._warned_of_waiting_outputs = False
+            self._successes += 1
+            self._forget(delivery)
+        elif failure.code.endswith("MessageNotInflight"):
+            # Another consumer has or had the message, or an earlier request whose answer was lost has deleted it.
+            self._give_back(delivery)
+            self._forget(delivery)
+        else:
+            _log.error("message %s failed: %s", delivery.message.message_id, failure.message)
+            self._give_back(delivery)
+            self._settle(delivery, self._release(delivery, failure.message, rejected=False))
+        self._backlog.finish(delivery)
+
+    def _release(self, delivery: Delivery, reason: str, rejected: bool) -> Step:
+        delay = self._options.retry_delay(delivery.message)
+        return Step(Kind.RELEASE, delay, reason[:_REASON_CHARS_MAX], rejected, self._options.default_delay)
 
     def _busy(self) -> int:
         return self.running + max(0, self._abandoned - _ABANDONED_MAX)
@@ -197,7 +241,10 @@ class Handling:
         self.settlements.add(Step(Kind.EXTEND, self._options.lease_seconds), delivery)
 
     def _lose(self, delivery: Delivery) -> None:
-        if delivery._stage is not Stage.SETTLING:
+        if delivery._stage is Stage.SENDING:
+            # The answer to its outputs decides. They may be what ended the lease, and need none to be sent once.
+            delivery._lost = True
+        elif delivery._stage is not Stage.SETTLING:
             delivery._lost = True
             self._give_back(delivery)
             delivery._cancel("lease lost")

@@ -3,7 +3,7 @@ from concurrent.futures import Future
 from typing import TypedDict, Unpack
 
 from ._batching import Producer
-from ._errors import SluiceError
+from ._errors import SluiceError, require_text
 from ._tracing import HEADER, current_header
 from .api.v1.queue_messages_pb2 import BatchResultErrorEntry, MessageAttributeValue
 from .api.v1.queue_pb2 import SendMessageBatchRequest, SendMessageBatchRequestEntry, SendMessageBatchResultEntry
@@ -16,6 +16,8 @@ class _CommonFields(TypedDict, total=False):
     message_attributes: Mapping[str, MessageAttributeValue] | None
     message_deduplication_id: str
     message_group_id: str
+    idempotency_key: str
+    idempotency_window_seconds: int | None
 
 
 class SendFields(_CommonFields, total=False):
@@ -23,8 +25,6 @@ class SendFields(_CommonFields, total=False):
 
     delay_seconds: int | None
     message_system_attributes: Mapping[str, MessageAttributeValue] | None
-    idempotency_key: str
-    idempotency_window_seconds: int | None
     time_to_live_seconds: int | None
     priority: int | None
 
@@ -34,11 +34,6 @@ class PublishFields(_CommonFields, total=False):
 
     subject: str | None
     message_structure: str
-
-
-def _require_text(body: object) -> None:
-    if not isinstance(body, str | bytes):
-        raise TypeError(f"a message's body is a str, not {type(body).__name__}; serialize it, as with json.dumps")
 
 
 def _in_order[Stored: (SendMessageBatchResultEntry, PublishBatchResultEntry)](
@@ -57,7 +52,7 @@ class Sender(Producer[SendMessageBatchRequestEntry, SendMessageBatchResultEntry]
         return self._add(*self._entry(body, fields))
 
     def _entry(self, body: str, fields: SendFields) -> tuple[SendMessageBatchRequestEntry, str]:
-        _require_text(body)
+        require_text(body)
         entry = SendMessageBatchRequestEntry(message_body=body, **fields)
         if not entry.message_system_attributes and (header := current_header()):
             entry.message_system_attributes[HEADER].CopyFrom(
@@ -83,7 +78,7 @@ class Publisher(Producer[PublishBatchRequestEntry, PublishBatchResultEntry]):
         return self._add(*self._entry(message, fields))
 
     def _entry(self, message: str, fields: PublishFields) -> tuple[PublishBatchRequestEntry, str]:
-        _require_text(message)
+        require_text(message)
         entry = PublishBatchRequestEntry(message=message, **fields)
         entry.trace_header = current_header()
         return entry, entry.message_group_id

@@ -7,7 +7,9 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ._delivery import Delivery, Stage
+from ._outputs import BYTES_MAX
 from .api.v1 import queue_pb2 as api
+from .api.v1.queue_outputs_pb2 import ConsumeDeleteAndSend, DeleteAndSendEntry
 
 _RECEIPTS_MAX = 100
 
@@ -19,12 +21,15 @@ class Kind(enum.IntEnum):
     RELEASE = 2
     EXTEND = 3
     ACKNOWLEDGE = 4
+    SEND = 5
 
 
 class Step(NamedTuple):
     kind: Kind
     seconds: int = 0
     reason: str = ""
+    reject: bool = False
+    default_delay: bool = False
 
 
 class Sent(NamedTuple):
@@ -43,16 +48,17 @@ class Settlements:
         self._unsent.setdefault(step, []).append(delivery)
 
     def take_requests(self) -> Iterator[api.ConsumeRequest]:
-        """Acknowledgements gather while an earlier one is in flight."""
+        """Deletes gather while an earlier one of their kind is in flight."""
         for step in sorted(self._unsent):
             deliveries = self._unsent[step]
-            if step.kind is Kind.ACKNOWLEDGE and len(deliveries) < _RECEIPTS_MAX and self._is_acknowledging():
+            deletes = step.kind in (Kind.ACKNOWLEDGE, Kind.SEND)
+            if deletes and len(deliveries) < _RECEIPTS_MAX and self._is_in_flight(step.kind):
                 continue
             del self._unsent[step]
             if step.kind is Kind.EXTEND:  # or it would undo a release, or extend the lease of another consumer
                 deliveries = [one for one in deliveries if one._stage is not Stage.SETTLING and not one._lost]
-            for start in range(0, len(deliveries), _RECEIPTS_MAX):
-                yield self._request(step, deliveries[start : start + _RECEIPTS_MAX])
+            for some in _batches(step, deliveries):
+                yield self._request(step, some)
 
     def ping(self) -> api.ConsumeRequest:
         """A node answers an empty request at once."""
@@ -68,17 +74,39 @@ class Settlements:
             for delivery in self._unsent.pop(step):
                 delivery._extending = False
 
-    def _is_acknowledging(self) -> bool:
-        return any(sent.step.kind is Kind.ACKNOWLEDGE for sent in self.unanswered.values())
+    def _is_in_flight(self, kind: Kind) -> bool:
+        return any(sent.step.kind is kind for sent in self.unanswered.values())
 
     def _request(self, step: Step, deliveries: list[Delivery]) -> api.ConsumeRequest:
         tag, receipts = next(self._tags), [delivery.message.receipt_handle for delivery in deliveries]
         self.unanswered[tag] = Sent(step, deliveries, time.monotonic())
         if step.kind is Kind.ACKNOWLEDGE:
             return api.ConsumeRequest(acknowledge=api.ConsumeAcknowledge(receipt_handles=receipts, tag=tag))
+        if step.kind is Kind.SEND:
+            entries = [
+                DeleteAndSendEntry(receipt_handle=receipt, outputs=delivery._outputs.all)
+                for receipt, delivery in zip(receipts, deliveries, strict=True)
+            ]
+            return api.ConsumeRequest(delete_and_send=ConsumeDeleteAndSend(entries=entries, tag=tag))
         if step.kind is Kind.EXTEND:
             extend = api.ConsumeExtend(receipt_handles=receipts, visibility_timeout=step.seconds, tag=tag)
             return api.ConsumeRequest(extend=extend)
         release = api.ConsumeRelease(receipt_handles=receipts, visibility_timeout=step.seconds, tag=tag)
         release.reason, release.unseen = step.reason, step.kind is Kind.UNSEEN
+        release.reject, release.default_delay = step.reject, step.default_delay
         return api.ConsumeRequest(release=release)
+
+
+def _batches(step: Step, deliveries: list[Delivery]) -> Iterator[list[Delivery]]:
+    """A request has up to 100 receipts, or up to 100 outputs of 1 MiB. One message always fits."""
+    batch: list[Delivery] = []
+    count = size = 0
+    for one in deliveries:
+        more, larger = (len(one._outputs.all), one._outputs.encoded_bytes) if step.kind is Kind.SEND else (1, 0)
+        if batch and (count + more > _RECEIPTS_MAX or size + larger > BYTES_MAX):
+            yield batch
+            batch, count, size = [], 0, 0
+        batch.append(one)
+        count, size = count + more, size + larger
+    if batch:
+        yield batch

@@ -13,6 +13,8 @@ from ._handling import Options
 from ._tracing import trace_of
 from .api.v1.queue_pb2 import Message
 
+_RETRY_SECONDS = 5
+
 
 class _HasFailover(Protocol):
     _failover: Failover
@@ -27,7 +29,7 @@ class BaseWorker[AnyClient: _HasFailover]:
         concurrency: int = 1,
         batch: int = 10,
         lease_seconds: int = 30,
-        retry_seconds: int = 5,
+        retry_seconds: int | None = None,
         retry_seconds_max: int | None = None,
         timeout: float | None = None,
         drain_seconds: float = 10,
@@ -36,15 +38,17 @@ class BaseWorker[AnyClient: _HasFailover]:
         """
         :param concurrency: handlers that run at once
         :param batch: the most messages that are held for each handler; fewer while handlers are slow
-        :param retry_seconds: until a failed message comes again
+        :param retry_seconds: until a failed message comes again; by default the queue's RetryPolicy, or else 5
         :param retry_seconds_max: lets that delay double with each attempt, up to this
         :param timeout: seconds after which a handler is cancelled and its message has failed
         :param drain_seconds: after `stop`, until running handlers are cancelled
         :param name: shown in traces and dead letters
         """
         self._failover, self._queue = client._failover, queue
+        is_default = retry_seconds is None and retry_seconds_max is None
+        first_delay = _RETRY_SECONDS if retry_seconds is None else retry_seconds
         self._options = Options(
-            concurrency, batch, lease_seconds, retry_seconds, retry_seconds_max, timeout, drain_seconds, name
+            concurrency, batch, lease_seconds, first_delay, retry_seconds_max, timeout, drain_seconds, name, is_default
         )
         self._stopped = False
 
@@ -63,7 +67,8 @@ class Worker(BaseWorker[Client]):
 
     A message is deleted if the function returns. If it raises, the message comes again, and the exception shows in its
     trace and dead letter. A thread cannot be interrupted, so a long handler watches `current_delivery().cancelled`.
-    Once that is set, the message comes again even if the function returns.
+    Once that is set, the message comes again even if the function returns. The function can add outputs to its
+    delivery, and can raise `Reject`.
     """
 
     def run(self, handle: Callable[[Message], object]) -> None:
@@ -94,6 +99,8 @@ def _handle(consumption: Consumption, handle: Callable[[Message], object], deliv
         if not isinstance(error, Exception):
             consumption.fail(error)
         return partial(consumption.handled, delivery, error)
+    finally:
+        delivery._outputs.end()
     if inspect.iscoroutine(result):
         result.close()
     if inspect.isawaitable(result) or inspect.isgenerator(result) or inspect.isasyncgen(result):

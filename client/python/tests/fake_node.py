@@ -24,6 +24,7 @@ class FakeNode(QueueServiceServicer):
     def __init__(self, test):
         self.stored, self.batches, self.calls, self.steps = [], [], [], []
         self.refusal = None
+        self.is_old = False
         self.answering = threading.Event()
         self.answering.set()
         self.pushed = queue.SimpleQueue()
@@ -55,6 +56,9 @@ class FakeNode(QueueServiceServicer):
         """Pushes what the test has put into `pushed`, and confirms every request."""
         for request in requests:
             self.steps.append(request)
+            if request.HasField("delete_and_send") and self.is_old:
+                context.set_trailing_metadata([("sluice-error-code", "InvalidParameterValue")])
+                context.abort(grpc.StatusCode.INVALID_ARGUMENT, "A step of the stream has no content.")
             if request.HasField("start"):
                 yield api.ConsumeResponse(started={})
             step = getattr(request, request.WhichOneof("step"))

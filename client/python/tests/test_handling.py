@@ -27,7 +27,7 @@ class HandlingTest(unittest.TestCase):
 
     def answer_all(self):
         while self.handling.settlements.unanswered:
-            self.handling.answered(self.handling.settlements.unanswered.popitem()[1], api.ConsumeOutcome())
+            self.handling.answered(self.handling.settlements.unanswered.popitem()[1], api.ConsumeOutcome(), 0)
 
     def test_the_followers_of_a_failed_message_return_unseen_also_if_they_arrive_late(self):
         self.receive("a", "b", group="g")

@@ -2,7 +2,7 @@ import asyncio
 import contextvars
 import inspect
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 
 from .._consumption import Consumption
 from .._delivery import Delivery, current
@@ -23,7 +23,8 @@ class Worker(BaseWorker[Client]):
 
     A message is deleted if the function returns. If it raises, the message comes again, and the exception shows in its
     trace and dead letter. Its task is cancelled at a timeout, a lost lease or a stop; `current_delivery()` tells which.
-    The message then comes again even if the function returns.
+    The message then comes again even if the function returns. The function can add outputs to its delivery, and can
+    raise `Reject`.
     """
 
     async def run(self, handle: Callable[[Message], Awaitable[object]]) -> None:
@@ -57,7 +58,8 @@ class Worker(BaseWorker[Client]):
 
 async def _handle(handle: Callable[[Message], Awaitable[object]], delivery: Delivery) -> None:
     current.set(delivery)
-    with trace_of(delivery.message):
+    with trace_of(delivery.message), ExitStack() as at_end:
+        at_end.callback(delivery._outputs.end)
         result: object = handle(delivery.message)
         if not inspect.isawaitable(result):
             raise _NotAwaitable("sluice.aio.Worker needs an async handler; give a plain function to sluice.Worker")
