@@ -1,4 +1,5 @@
 import type { Message } from './generated/api';
+import { Outputs } from './outputs';
 
 /** One receive of a message. It copies what the worker needs, because a handler may change the message. */
 export class Delivery {
@@ -6,11 +7,15 @@ export class Delivery {
   /** Empty unless the queue is FIFO. */
   readonly group: string;
   readonly receives: number;
-  stage: 'waiting' | 'running' | 'settling' = 'waiting';
+  readonly outputs = new Outputs();
+  /** While it is being deleted with its outputs it is `sending`: it keeps its lease, and its message group waits. */
+  stage: 'waiting' | 'running' | 'sending' | 'settling' = 'waiting';
   extending = false;
   lost = false;
   returning = false;
   failedRequests = 0;
+  failedSends = 0;
+  sendAgainAt = Infinity;
   private cancellation?: AbortController;
 
   constructor(
@@ -18,6 +23,7 @@ export class Delivery {
     public since: number,
     public leaseEnd: number,
   ) {
+    message.firstMessageId ||= message.messageId;
     this.receipt = message.receiptHandle;
     this.group = message.attributes.SequenceNumber ? message.attributes.MessageGroupId : '';
     this.receives = Number(message.attributes.ApproximateReceiveCount ?? 1);

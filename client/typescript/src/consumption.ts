@@ -11,6 +11,9 @@ const SETTLING_MS_MAX = 8_000;
 const CLOSING_MS_MAX = 2_000;
 /** Handlers that compute must not keep the event loop from acknowledgements and extensions for longer. */
 const TURN_MS_MAX = 10;
+/** How a node of 0.4.0 ends a stream that has outputs. */
+const UNKNOWN_STEP = 'A step of the stream has no content.';
+const TOO_OLD = 'the node is too old for outputs; upgrade the cluster';
 
 /** The loop of a worker, which keeps a `Consume` stream open. */
 export class Consumption {
@@ -138,7 +141,7 @@ export class Consumption {
       const sent = this.handling.settlements.unanswered.get(outcome.tag);
       this.handling.settlements.unanswered.delete(outcome.tag);
       this.failures = 0;
-      if (sent) this.handling.answered(sent, outcome);
+      if (sent) this.handling.answered(sent, outcome, performance.now());
     }
   }
 
@@ -149,7 +152,7 @@ export class Consumption {
     this.connectAt = performance.now() + pauseMs(this.failures++);
     if (!error.temporary) {
       this.refused = true;
-      this.fail(error);
+      this.fail(error.message.endsWith(UNKNOWN_STEP) ? new SluiceError('UnsupportedOperation', TOO_OLD) : error);
     } else if (this.failures === 1 && !this.isStopping()) {
       warn(`consuming ${this.start.queueUrl} again`, error);
     }

@@ -23,6 +23,14 @@ export class SluiceError extends Error {
   }
 }
 
+/**
+ * Thrown by a handler whose message can never succeed. It becomes a dead letter at once, with this error's message as
+ * the reason. Without a dead-letter queue it has failed like any other.
+ */
+export class Reject extends Error {
+  override readonly name = 'Reject';
+}
+
 export function convert(cause: ServiceError): SluiceError {
   const code = cause.metadata.get('sluice-error-code')[0] ?? status[cause.code];
   return new SluiceError(code.toString(), cause.details, { cause });

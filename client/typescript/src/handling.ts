@@ -1,6 +1,6 @@
 import { Backlog, Delivery } from './backlog';
-import { SluiceError, warn } from './errors';
-import type { ConsumeOutcome, Message } from './generated/api';
+import { reasonOf, SluiceError, warn } from './errors';
+import type { BatchResultErrorEntry, ConsumeOutcome, Message } from './generated/api';
 import { type Sent, Settlements, type Step } from './settlements';
 
 const CREDIT_MAX = 10_000;
@@ -11,6 +11,9 @@ const SUCCESS_DECAY = 0.8;
 /** So many handlers that ignore their timeout leave their place to others. */
 const ABANDONED_MAX = 100;
 const FAILED_REQUESTS_MAX = 5;
+const FIRST_SEND_PAUSE_MS = 100;
+const SEND_PAUSE_MS_MAX = 2_000;
+export const REASON_CHARACTERS_MAX = 256;
 /** A node hides a message for at most 12 hours from its receive. */
 const RETRY_SECONDS_MAX = 11 * 3_600;
 
@@ -20,6 +23,8 @@ export interface Limits {
   leaseSeconds: number;
   retrySeconds: number;
   retrySecondsMax: number;
+  /** Whether a queue's RetryPolicy replaces the retry delay. */
+  defaultDelay: boolean;
   timeoutMs: number;
   drainMs: number;
 }
@@ -34,6 +39,7 @@ export class Handling {
   private abandoned = 0;
   private successes = 0;
   private warnedOfDenial = false;
+  private warnedOfWaitingOutputs = false;
   private stoppedAt?: number;
 
   constructor(
@@ -84,24 +90,28 @@ export class Handling {
   }
 
   /** A handler has ended. One that returns after it was aborted may have left its work unfinished. */
-  finish(delivery: Delivery, failure = delivery.abortReason, seen = true): void {
+  finish(delivery: Delivery, failure = delivery.abortReason, seen = true, rejected = false): void {
     if (delivery.stage !== 'running') return void this.abandoned--;
     this.running--;
-    if (failure === undefined) {
+    if (failure !== undefined) {
+      this.giveBack(delivery);
+      const release = this.release(delivery, failure, rejected && !delivery.abortReason);
+      this.settle(delivery, seen ? release : { kind: 'unseen' });
+    } else if (delivery.outputs.all.length) {
+      delivery.stage = 'sending';
+      return this.settlements.add({ kind: 'send' }, delivery);
+    } else {
       this.successes++;
       this.settle(delivery, { kind: 'acknowledge' });
-    } else {
-      this.giveBack(delivery);
-      const { retrySeconds, retrySecondsMax } = this.limits;
-      const doubled = retrySeconds * 2 ** Math.max(0, Math.min(16, delivery.receives - 1));
-      const seconds = Math.min(Math.max(0, retrySeconds, Math.min(doubled, retrySecondsMax)), RETRY_SECONDS_MAX);
-      this.settle(delivery, seen ? { kind: 'release', seconds, reason: failure } : { kind: 'unseen' });
     }
     this.backlog.finish(delivery);
   }
 
-  answered({ step, deliveries, at }: Sent, outcome: ConsumeOutcome): void {
+  answered({ step, deliveries, at }: Sent, outcome: ConsumeOutcome, now: number): void {
     const failures = new Map(outcome.failed.map((failure) => [failure.id, failure]));
+    if (step.kind === 'send') {
+      return deliveries.forEach((delivery) => this.outputsAnswered(delivery, failures.get(delivery.receipt), now));
+    }
     const denial = outcome.failed.find((failure) => failure.code.startsWith('AccessDenied'));
     if (denial && !this.warnedOfDenial) {
       this.warnedOfDenial = true;
@@ -128,6 +138,10 @@ export class Handling {
     for (const delivery of this.held) {
       if (delivery.stage === 'running') this.watchHandler(delivery, now);
       else if (now - delivery.since > WAITING_MS_MAX) this.giveBackIfWaiting(delivery);
+      if (now >= delivery.sendAgainAt) {
+        delivery.sendAgainAt = Infinity;
+        this.settlements.add({ kind: 'send' }, delivery);
+      }
       if (delivery.stage === 'settling' || delivery.lost) continue;
       if (now >= delivery.leaseEnd) this.lose(delivery);
       else if (!delivery.extending && delivery.leaseEnd - now < (this.limits.leaseSeconds * 2_000) / 3)
@@ -148,6 +162,37 @@ export class Handling {
     if (this.stopped) return;
     this.stoppedAt = now;
     this.held.forEach((delivery) => this.giveBackIfWaiting(delivery));
+  }
+
+  private outputsAnswered(delivery: Delivery, failure: BatchResultErrorEntry | undefined, now: number) {
+    if (failure && !failure.senderFault) {
+      if (!this.warnedOfWaitingOutputs) warn('outputs wait, and are sent again', failure.message);
+      this.warnedOfWaitingOutputs = true;
+      delivery.sendAgainAt = now + Math.min(FIRST_SEND_PAUSE_MS * 2 ** delivery.failedSends++, SEND_PAUSE_MS_MAX);
+      return;
+    }
+    delivery.stage = 'settling';
+    if (!failure) {
+      this.warnedOfWaitingOutputs = false;
+      this.successes++;
+      this.forget(delivery);
+    } else if (failure.code.endsWith('MessageNotInflight')) {
+      // Another consumer has or had the message, or an earlier request whose answer was lost has deleted it.
+      this.giveBack(delivery);
+      this.forget(delivery);
+    } else {
+      warn(`message ${delivery.message.messageId} failed`, failure.message);
+      this.giveBack(delivery);
+      this.settle(delivery, this.release(delivery, reasonOf(failure.message, REASON_CHARACTERS_MAX), false));
+    }
+    this.backlog.finish(delivery);
+  }
+
+  private release(delivery: Delivery, reason: string, reject: boolean): Step {
+    const { retrySeconds, retrySecondsMax, defaultDelay } = this.limits;
+    const doubled = retrySeconds * 2 ** Math.max(0, Math.min(16, delivery.receives - 1));
+    const seconds = Math.min(Math.max(0, retrySeconds, Math.min(doubled, retrySecondsMax)), RETRY_SECONDS_MAX);
+    return { kind: 'release', seconds, reason, reject, defaultDelay };
   }
 
   private busy() {
@@ -175,6 +220,8 @@ export class Handling {
   private lose(delivery: Delivery) {
     if (delivery.stage === 'settling') return;
     delivery.lost = true;
+    // The answer to its outputs decides. They may be what ended the lease, and need none to be sent once.
+    if (delivery.stage === 'sending') return;
     this.giveBack(delivery);
     delivery.controller.abort(new SluiceError('LeaseLost', 'another consumer may get the message'));
   }

@@ -2,12 +2,12 @@ import { types } from 'node:util';
 import type { Delivery } from './backlog';
 import type { Client } from './client';
 import { Consumption } from './consumption';
-import { reasonOf, warn } from './errors';
+import { reasonOf, Reject, warn } from './errors';
 import type { Message } from './generated/api';
-import { Handling, type Limits } from './handling';
+import { Handling, type Limits, REASON_CHARACTERS_MAX } from './handling';
+import type { QueueOutput, TopicOutput } from './outputs';
 import { traceRunner } from './tracing';
 
-const REASON_CHARACTERS_MAX = 256;
 const WRONG_HANDLER = 'a handler is a function that does not yield';
 
 export interface WorkOptions {
@@ -19,7 +19,7 @@ export interface WorkOptions {
   batch?: number;
   /** 30 by default. */
   leaseSeconds?: number;
-  /** Until a failed message comes again; 5 by default. */
+  /** Until a failed message comes again; by default the queue's RetryPolicy, or else 5. */
   retrySeconds?: number;
   /** Lets that delay double with each attempt, up to this. */
   retrySecondsMax?: number;
@@ -31,18 +31,26 @@ export interface WorkOptions {
   name?: string;
 }
 
+/**
+ * One receive of a message. Its outputs are sent if, and only if, this receive deletes the message. Adding one throws
+ * beyond 10 outputs or 1 MiB, and after the function has ended. If the cluster refuses one, the function has failed.
+ */
 export interface HandlerContext {
   /**
    * Its reason is a `SluiceError` with the code `HandlerTimeout`, `LeaseLost` or `Stopped`. Once it is aborted, the
    * message comes again even if the function returns.
    */
   readonly signal: AbortSignal;
+  /** Adds an output for a queue, given by its name or URL. */
+  readonly send: (queueUrl: string, output: QueueOutput) => void;
+  /** Adds an output for a topic, given by its name or ARN. */
+  readonly publish: (topicArn: string, output: TopicOutput) => void;
 }
 
 /**
  * Hands the messages of a queue to a function, and keeps them leased while it runs. A message is deleted if the
- * function returns. If it throws, the message comes again, and the error shows in its trace and dead letter. Waits for
- * a cluster that is down, and rejects with what no retry can mend.
+ * function returns. If it throws, the message comes again, and the error shows in its trace and dead letter. After a
+ * `Reject` it is a dead letter at once. Waits for a cluster that is down, and rejects with what no retry can mend.
  */
 export async function work(
   client: Client,
@@ -65,10 +73,12 @@ export async function work(
   const consumption = new Consumption(client.failover, start, handling, options.signal);
 
   async function run(delivery: Delivery) {
-    const context = {
+    const context: HandlerContext = {
       get signal() {
         return delivery.controller.signal;
       },
+      send: (queueUrl, output) => delivery.outputs.add('queueUrl', queueUrl, output),
+      publish: (topicArn, output) => delivery.outputs.add('topicArn', topicArn, output),
     };
     try {
       const result = await inTrace(delivery.message, () => handle(delivery.message, context));
@@ -76,10 +86,12 @@ export async function work(
       if (notRun) consumption.fail(new TypeError(WRONG_HANDLER));
       handling.finish(delivery, notRun ? WRONG_HANDLER : undefined, !notRun);
     } catch (error) {
-      const reason = reasonOf(error, REASON_CHARACTERS_MAX);
+      const rejected = error instanceof Reject;
+      const reason = reasonOf(rejected ? error.message || 'rejected' : error, REASON_CHARACTERS_MAX);
       if (delivery.stage === 'running') warn(`message ${delivery.message.messageId} failed`, reason);
-      handling.finish(delivery, reason);
+      handling.finish(delivery, reason, true, rejected);
     }
+    delivery.outputs.end();
     consumption.wake();
   }
 
@@ -102,5 +114,6 @@ function limitsOf(options: WorkOptions): Limits {
   if (!(timeoutMs > 0)) throw new RangeError('timeoutMs must be positive');
   // Plain JavaScript may pass what an environment variable holds.
   const whole = { concurrency: Math.floor(concurrency), leaseSeconds: Math.floor(leaseSeconds) };
-  return { ...whole, batch, retrySeconds, retrySecondsMax, timeoutMs, drainMs };
+  const defaultDelay = options.retrySeconds === undefined && options.retrySecondsMax === undefined;
+  return { ...whole, batch, retrySeconds, retrySecondsMax, defaultDelay, timeoutMs, drainMs };
 }

@@ -10,7 +10,7 @@ function refusal(code, name) {
 }
 
 export async function startFake(test, settings, transport = ServerCredentials.createInsecure()) {
-  const node = { stored: [], calls: [], pushed: [], releases: [], deleted: [], refuses: () => undefined };
+  const node = { stored: [], calls: [], pushed: [], releases: [], deleted: [], sent: [], refuses: () => undefined };
   const server = new Server();
   server.addService(api.QueueService.service, {
     sendMessageBatch(call, answer) {
@@ -28,10 +28,15 @@ export async function startFake(test, settings, transport = ServerCredentials.cr
       call.write({ started: {} });
       call.write({ messages: { messages: node.pushed } });
       call.on('end', () => call.end());
-      call.on('data', ({ acknowledge, release, extend }) => {
+      call.on('data', ({ acknowledge, release, extend, deleteAndSend }) => {
+        if (deleteAndSend && node.isOld) {
+          const details = 'A step of the stream has no content.';
+          return call.emit('error', { ...refusal(status.INVALID_ARGUMENT, 'InvalidParameterValue'), details });
+        }
+        node.sent.push(...(deleteAndSend?.entries ?? []));
         node.deleted.push(...(acknowledge?.receiptHandles ?? []));
         if (release) node.releases.push(release);
-        call.write({ outcome: { tag: (acknowledge ?? release ?? extend)?.tag } });
+        call.write({ outcome: { tag: (acknowledge ?? release ?? extend ?? deleteAndSend)?.tag } });
       });
     },
   });
