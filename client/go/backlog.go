@@ -13,6 +13,7 @@ type stage int
 const (
 	waiting stage = iota
 	running
+	sending // handled, and being deleted with its outputs; it keeps its lease, and its message group waits
 	settling
 )
 
@@ -29,6 +30,9 @@ type delivery struct {
 	lost           bool
 	returning      bool
 	failedRequests int
+	outputs        outputs
+	failedSends    int
+	sendAgainAt    time.Time
 	cancel         context.CancelCauseFunc
 }
 

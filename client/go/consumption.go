@@ -12,6 +12,8 @@ const (
 	pingTicks   = 20
 	settlingMax = 8 * time.Second // after the last handler: enough to leave a silent node
 	closingMax  = 2 * time.Second
+
+	unknownStep = "A step of the stream has no content." // how a node of 0.4.0 ends a stream that has outputs
 )
 
 // consumption is the goroutine of a worker. It keeps a Consume stream open, and all others only post events to it.
@@ -141,7 +143,7 @@ func (c *consumption) take(response *apiv1.ConsumeResponse, failure *Error) {
 		sent := c.handling.settlements.unanswered[step.Outcome.Tag]
 		delete(c.handling.settlements.unanswered, step.Outcome.Tag)
 		c.failures = 0
-		c.handling.answered(sent, step.Outcome)
+		c.handling.answered(sent, step.Outcome, time.Now())
 	}
 	if failure != nil {
 		c.streamEnded(failure)
@@ -152,6 +154,9 @@ func (c *consumption) streamEnded(failure *Error) {
 	c.stream, c.started = nil, false
 	c.handling.streamEnded()
 	c.connectAt = time.Now().Add(backoffAfter(c.failures))
+	if failure.Message == unknownStep {
+		failure = &Error{Code: "UnsupportedOperation", Message: "the node is too old for outputs; upgrade the cluster"}
+	}
 	if c.failures++; !failure.Temporary() {
 		c.refusal = failure
 	} else if c.failures == 1 && !c.handling.isStopped() {

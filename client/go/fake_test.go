@@ -30,6 +30,8 @@ type fakeNode struct {
 	pushed    []*apiv1.Message
 	releases  []*apiv1.ConsumeRelease
 	deleted   []string
+	sent      []*apiv1.DeleteAndSendEntry
+	isOld     bool
 }
 
 func startFake(t *testing.T, settings Settings) (*fakeNode, *Client) {
@@ -81,13 +83,18 @@ func (n *fakeNode) Consume(call apiv1.QueueService_ConsumeServer) error {
 		Messages: &apiv1.ConsumeMessages{Messages: n.pushed},
 	}})
 	for request, err := call.Recv(); err == nil; request, err = call.Recv() {
+		if n.isOld && request.GetDeleteAndSend() != nil {
+			return status.Error(codes.InvalidArgument, "A step of the stream has no content.")
+		}
 		n.mutex.Lock()
+		n.sent = append(n.sent, request.GetDeleteAndSend().GetEntries()...)
 		n.deleted = append(n.deleted, request.GetAcknowledge().GetReceiptHandles()...)
 		if request.GetRelease() != nil {
 			n.releases = append(n.releases, request.GetRelease())
 		}
 		n.mutex.Unlock()
 		tag := request.GetAcknowledge().GetTag() + request.GetRelease().GetTag() + request.GetExtend().GetTag()
+		tag += request.GetDeleteAndSend().GetTag()
 		_ = call.Send(&apiv1.ConsumeResponse{Step: &apiv1.ConsumeResponse_Outcome{Outcome: &apiv1.ConsumeOutcome{Tag: tag}}})
 	}
 	return nil

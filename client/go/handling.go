@@ -1,6 +1,7 @@
 package sluice
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ const (
 	successDecay              = 0.8 // for each tick; what is left counts the successes of about the last half second
 	abandonedMax              = 100 // so many handlers that ignore their timeout leave their place to others
 	failedRequestsMax         = 5
+	sendPauseMax              = 2 * time.Second
 	retrySecondsMax           = 11 * 3600 // a node hides a message for at most 12 hours from its receive
 )
 
@@ -32,11 +34,23 @@ type handling struct {
 	successes    float64
 	stoppedAt    time.Time
 
-	warnedOfDenial bool
+	defaultDelay           bool // whether a queue's RetryPolicy replaces the retry delay
+	warnedOfDenial         bool
+	warnedOfWaitingOutputs bool
+}
+
+// ending tells how a handler has ended. Its failure is empty if it succeeded.
+type ending struct {
+	failure  string
+	rejected bool
+	outputs  outputs
 }
 
 func newHandling(options WorkOptions, startHandler func(*delivery)) *handling {
+	isDefault := options.RetrySeconds == 0 && options.RetrySecondsMax == 0
+	options.RetrySeconds = cmp.Or(options.RetrySeconds, 5)
 	return &handling{
+		defaultDelay: isDefault,
 		WorkOptions:  options,
 		startHandler: startHandler,
 		settlements:  settlements{unsent: map[step][]*delivery{}, unanswered: map[int64]sentStep{}},
@@ -61,6 +75,7 @@ func (h *handling) wanted(openCredit int) int {
 }
 
 func (h *handling) receive(message *apiv1.Message, now time.Time) {
+	message.FirstMessageId = cmp.Or(message.FirstMessageId, message.MessageId)
 	one := &delivery{message: message, receipt: message.ReceiptHandle, since: now, leaseEnd: now.Add(h.lease())}
 	one.receives, _ = strconv.Atoi(message.Attributes["ApproximateReceiveCount"])
 	if message.Attributes["SequenceNumber"] != "" {
@@ -85,37 +100,74 @@ func (h *handling) dispatch(now time.Time) {
 	}
 }
 
-// finish takes the end of a handler. Its failure is empty if it succeeded.
-func (h *handling) finish(one *delivery, failure string) {
+// finish takes the end of a handler.
+func (h *handling) finish(one *delivery, end ending) {
 	if one.stage != running {
 		h.abandoned--
 		return
 	}
 	h.running--
-	if failure == "" {
+	switch {
+	case end.failure != "":
+		h.fail(one, end)
+	case len(end.outputs.all) > 0:
+		one.stage, one.outputs = sending, end.outputs
+		h.settlements.add(step{kind: deleteAndSend}, one)
+		return
+	default:
 		h.successes++
 		h.settle(one, step{kind: acknowledge})
-	} else {
-		h.giveBack(one)
-		doubled := int64(h.RetrySeconds) << max(0, min(16, one.receives-1))
-		doubled = min(doubled, int64(h.RetrySecondsMax))
-		delay := int32(min(max(0, int64(h.RetrySeconds), doubled), retrySecondsMax))
-		h.settle(one, step{release, delay, failure})
 	}
 	h.backlog.finish(one)
 }
 
-func (h *handling) answered(sent sentStep, outcome *apiv1.ConsumeOutcome) {
+func (h *handling) fail(one *delivery, end ending) {
+	h.giveBack(one)
+	doubled := int64(h.RetrySeconds) << max(0, min(16, one.receives-1))
+	doubled = min(doubled, int64(h.RetrySecondsMax))
+	delay := int32(min(max(0, int64(h.RetrySeconds), doubled), retrySecondsMax))
+	h.settle(one, step{release, delay, shortened(end.failure, reasonRunesMax), end.rejected, h.defaultDelay})
+}
+
+func (h *handling) outputsAnswered(one *delivery, failure *apiv1.BatchResultErrorEntry, now time.Time) {
+	switch {
+	case failure == nil:
+		h.warnedOfWaitingOutputs = false
+		h.successes++
+		h.forget(one)
+	case !failure.SenderFault:
+		if !h.warnedOfWaitingOutputs {
+			h.warnedOfWaitingOutputs = true
+			warn("outputs wait, and are sent again", &Error{Code: failure.Code, Message: failure.Message})
+		}
+		one.sendAgainAt = now.Add(min(tick<<min(one.failedSends, 16), sendPauseMax))
+		one.failedSends++
+		return
+	case strings.HasSuffix(failure.Code, "MessageNotInflight"):
+		// Another consumer has or had the message, or an earlier request whose answer was lost has deleted it.
+		h.giveBack(one)
+		h.forget(one)
+	default:
+		warn("a message failed", &Error{Code: failure.Code, Message: failure.Message})
+		h.fail(one, ending{failure: failure.Message})
+	}
+	one.stage = settling
+	h.backlog.finish(one)
+}
+
+func (h *handling) answered(sent sentStep, outcome *apiv1.ConsumeOutcome, now time.Time) {
 	failures := map[string]*apiv1.BatchResultErrorEntry{}
 	for _, failure := range outcome.Failed {
 		failures[failure.Id] = failure
-		if strings.HasPrefix(failure.Code, "AccessDenied") && !h.warnedOfDenial {
+		if sent.kind != deleteAndSend && strings.HasPrefix(failure.Code, "AccessDenied") && !h.warnedOfDenial {
 			h.warnedOfDenial = true
 			warn("cannot extend leases or delay retries", &Error{Code: failure.Code, Message: failure.Message})
 		}
 	}
 	for _, one := range sent.deliveries {
 		switch failure := failures[one.receipt]; {
+		case sent.kind == deleteAndSend:
+			h.outputsAnswered(one, failure, now)
 		case sent.kind == extend:
 			// Without the permission to extend it, a lease simply runs out.
 			if one.extending = strings.HasPrefix(failure.GetCode(), "AccessDenied"); failure == nil {
@@ -142,6 +194,9 @@ func (h *handling) tick(now time.Time) {
 			h.watchHandler(one, now)
 		} else if one.stage == waiting && now.Sub(one.since) > waitingMax {
 			h.giveBack(one)
+		} else if !one.sendAgainAt.IsZero() && !now.Before(one.sendAgainAt) {
+			one.sendAgainAt = time.Time{}
+			h.settlements.add(step{kind: deleteAndSend}, one)
 		}
 		switch {
 		case one.stage == settling || one.lost:
@@ -185,7 +240,7 @@ func (h *handling) watchHandler(one *delivery, now time.Time) {
 	if h.Timeout > 0 && now.Sub(one.since) > h.Timeout {
 		warn("a message failed", ErrHandlerTimeout)
 		h.abandoned++
-		h.finish(one, ErrHandlerTimeout.Error())
+		h.finish(one, ending{failure: ErrHandlerTimeout.Error()})
 		one.cancel(ErrHandlerTimeout)
 	} else if h.isStopped() && now.Sub(h.stoppedAt) >= h.Drain {
 		one.cancel(ErrStopped)
@@ -201,7 +256,10 @@ func (h *handling) lose(one *delivery) {
 	if one.stage == running {
 		one.cancel(ErrLeaseLost)
 	}
-	if one.stage != settling {
+	if one.stage == sending {
+		// The answer to its outputs decides. They may be what ended the lease, and need none to be sent once.
+		one.lost = true
+	} else if one.stage != settling {
 		one.lost = true
 		h.giveBack(one)
 	}

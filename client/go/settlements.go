@@ -18,12 +18,15 @@ const (
 	release
 	extend
 	acknowledge
+	deleteAndSend
 )
 
 type step struct {
-	kind    stepKind
-	seconds int32
-	reason  string
+	kind         stepKind
+	seconds      int32
+	reason       string
+	reject       bool
+	defaultDelay bool
 }
 
 type sentStep struct {
@@ -41,22 +44,39 @@ type settlements struct {
 
 func (s *settlements) add(what step, one *delivery) { s.unsent[what] = append(s.unsent[what], one) }
 
-// takeRequests lets acknowledgements gather while an earlier one is in flight.
+// takeRequests lets deletes gather while an earlier one of their kind is in flight.
 func (s *settlements) takeRequests() (requests []*apiv1.ConsumeRequest) {
 	for _, what := range slices.SortedFunc(maps.Keys(s.unsent), func(a, b step) int { return int(a.kind - b.kind) }) {
 		deliveries := s.unsent[what]
-		if what.kind == acknowledge && len(deliveries) < receiptsMax && s.isAcknowledging() {
+		deletes := what.kind == acknowledge || what.kind == deleteAndSend
+		if deletes && len(deliveries) < receiptsMax && s.isInFlight(what.kind) {
 			continue
 		}
 		delete(s.unsent, what)
 		if what.kind == extend { // or it would undo a release, or extend the lease of another consumer
 			deliveries = slices.DeleteFunc(deliveries, func(one *delivery) bool { return one.stage == settling || one.lost })
 		}
-		for some := range slices.Chunk(deliveries, receiptsMax) {
-			requests = append(requests, s.request(what, some))
+		for len(deliveries) > 0 {
+			count := fitting(what, deliveries)
+			requests, deliveries = append(requests, s.request(what, deliveries[:count])), deliveries[count:]
 		}
 	}
 	return requests
+}
+
+// fitting tells how many messages a request takes: up to 100 receipts, or up to 100 outputs of 1 MiB. One always fits.
+func fitting(what step, deliveries []*delivery) int {
+	if what.kind != deleteAndSend {
+		return min(len(deliveries), receiptsMax)
+	}
+	count, bytes := 0, 0
+	for i, one := range deliveries {
+		count, bytes = count+len(one.outputs.all), bytes+one.outputs.encodedBytes
+		if count > receiptsMax || bytes > outputBytesMax {
+			return max(1, i)
+		}
+	}
+	return len(deliveries)
 }
 
 // ping is an empty request, which a node answers at once.
@@ -73,9 +93,9 @@ func (s *settlements) streamEnded() {
 	maps.DeleteFunc(s.unsent, func(what step, _ []*delivery) bool { return what.kind == extend })
 }
 
-func (s *settlements) isAcknowledging() bool {
+func (s *settlements) isInFlight(kind stepKind) bool {
 	for _, sent := range s.unanswered {
-		if sent.kind == acknowledge {
+		if sent.kind == kind {
 			return true
 		}
 	}
@@ -95,6 +115,14 @@ func (s *settlements) request(what step, deliveries []*delivery) *apiv1.ConsumeR
 		request.Step = &apiv1.ConsumeRequest_Acknowledge{
 			Acknowledge: &apiv1.ConsumeAcknowledge{ReceiptHandles: receipts, Tag: s.lastTag},
 		}
+	case deleteAndSend:
+		entries := make([]*apiv1.DeleteAndSendEntry, len(deliveries))
+		for i, one := range deliveries {
+			entries[i] = &apiv1.DeleteAndSendEntry{ReceiptHandle: one.receipt, Outputs: one.outputs.all}
+		}
+		request.Step = &apiv1.ConsumeRequest_DeleteAndSend{
+			DeleteAndSend: &apiv1.ConsumeDeleteAndSend{Entries: entries, Tag: s.lastTag},
+		}
 	case extend:
 		request.Step = &apiv1.ConsumeRequest_Extend{
 			Extend: &apiv1.ConsumeExtend{ReceiptHandles: receipts, VisibilityTimeout: what.seconds, Tag: s.lastTag},
@@ -102,7 +130,7 @@ func (s *settlements) request(what step, deliveries []*delivery) *apiv1.ConsumeR
 	case release, unseen:
 		request.Step = &apiv1.ConsumeRequest_Release{Release: &apiv1.ConsumeRelease{
 			ReceiptHandles: receipts, VisibilityTimeout: what.seconds, Tag: s.lastTag,
-			Reason: what.reason, Unseen: what.kind == unseen,
+			Reason: what.reason, Unseen: what.kind == unseen, Reject: what.reject, DefaultDelay: what.defaultDelay,
 		}}
 	}
 	return request

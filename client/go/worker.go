@@ -28,7 +28,7 @@ type WorkOptions struct {
 	Concurrency  int   // handlers that run at once; 1 by default
 	Batch        int32 // the most messages that are held for each, fewer while they are slow; 10 by default
 	LeaseSeconds int32 // 30 by default
-	RetrySeconds int32 // until a failed message comes again; 5 by default
+	RetrySeconds int32 // until a failed message comes again; by default the queue's RetryPolicy, or else 5
 
 	RetrySecondsMax int32         // lets that delay double with each attempt, up to this
 	Timeout         time.Duration // after which a handler is cancelled and its message has failed; none by default
@@ -49,7 +49,8 @@ func (c *Client) Work(ctx context.Context, queue string, options WorkOptions, ha
 // WorkContext hands the messages of a queue to a function, and keeps them leased while it runs. A message is deleted if
 // the function returns nil. After an error or a panic it comes again, and the cause shows in its trace and dead letter.
 // The function's context has the sender's trace, and ends with [ErrHandlerTimeout], [ErrLeaseLost] or [ErrStopped].
-// The message then comes again, even if the function returns nil.
+// The message then comes again, even if the function returns nil. The function can add outputs to its
+// [CurrentDelivery], and can return a [Reject].
 //
 // When ctx ends, running functions get the Drain time to finish, the other messages are given back, and WorkContext
 // returns nil. It waits for a cluster that is down, and returns the errors that no retry can mend.
@@ -60,7 +61,7 @@ func (c *Client) WorkContext(
 		return errNilHandler
 	}
 	options.Concurrency, options.Batch = max(1, options.Concurrency), cmp.Or(options.Batch, 10)
-	options.LeaseSeconds, options.RetrySeconds = cmp.Or(options.LeaseSeconds, 30), cmp.Or(options.RetrySeconds, 5)
+	options.LeaseSeconds = cmp.Or(options.LeaseSeconds, 30)
 	options.Drain = cmp.Or(options.Drain, 10*time.Second)
 	options.Name = cmp.Or(options.Name, fmt.Sprintf("go-%d", os.Getpid()))
 	if min(options.Batch, options.LeaseSeconds) < 0 || options.Timeout < 0 {
@@ -70,9 +71,9 @@ func (c *Client) WorkContext(
 	worker.handling = newHandling(options, func(one *delivery) {
 		own, cancel := context.WithCancelCause(c.tracing.continued(context.WithoutCancel(ctx), one.message))
 		one.cancel = cancel
-		go runHandler(own, options.Timeout, handle, one.message, func(reason string) {
+		go runHandler(own, options.Timeout, handle, one.message, &Delivery{tracing: c.tracing}, func(end ending) {
 			cancel(nil)
-			worker.events.put(func() { worker.handling.finish(one, reason) })
+			worker.events.put(func() { worker.handling.finish(one, end) })
 		})
 	})
 	return worker.run(ctx)
@@ -80,32 +81,37 @@ func (c *Client) WorkContext(
 
 var errNilHandler = errors.New("the handler is nil")
 
-// runHandler reports why the handler failed, or nothing, however it ends.
+// runHandler reports the end of the handler, however it ends.
 func runHandler(
 	ctx context.Context, timeout time.Duration, handle func(context.Context, *apiv1.Message) error,
-	message *apiv1.Message, report func(reason string),
+	message *apiv1.Message, current *Delivery, report func(ending),
 ) {
 	if timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, timeout, ErrHandlerTimeout)
 		defer cancel()
 	}
-	reason, id := "the handler ended its goroutine", message.MessageId
+	end, id := ending{failure: "the handler ended its goroutine"}, message.MessageId
 	defer func() {
 		if panicked := recover(); panicked != nil {
-			reason = fmt.Sprint("panic: ", panicked)
+			end.failure = fmt.Sprint("panic: ", panicked)
 			slog.Error("sluice: a handler panicked", "message", id, "panic", panicked, "stack", string(debug.Stack()))
 		}
-		report(shortened(reason, reasonRunesMax))
+		added, err := current.end()
+		if end.outputs = added; err != nil {
+			end.failure = cmp.Or(end.failure, err.Error())
+		}
+		report(end)
 	}()
-	err := handle(ctx, message)
+	err := handle(context.WithValue(ctx, deliveryKey{}, current), message)
 	switch {
 	case ctx.Err() != nil: // even without an error, its work may be unfinished
-		reason = context.Cause(ctx).Error()
+		end.failure = context.Cause(ctx).Error()
 	case err != nil:
-		reason = cmp.Or(err.Error(), "failed")
+		end.failure = cmp.Or(err.Error(), "failed")
+		_, end.rejected = errors.AsType[Reject](err)
 	default:
-		reason = ""
+		end.failure = ""
 	}
 }
 

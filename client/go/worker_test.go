@@ -95,7 +95,9 @@ func TestAHandlerThatReturnsAfterItWasCancelledHasNotSucceeded(t *testing.T) {
 			cancel(cause)
 			return nil
 		}
-		runHandler(ctx, 0, giveUp, &apiv1.Message{}, func(reason string) { equal(t, []string{reason}, cause.Error()) })
+		runHandler(ctx, 0, giveUp, &apiv1.Message{}, &Delivery{}, func(end ending) {
+			equal(t, []string{end.failure}, cause.Error())
+		})
 	}
 }
 
@@ -152,7 +154,7 @@ func (r *rules) requests() (all []string) {
 func TestTheFollowersOfAFailedMessageReturnUnseenAlsoIfTheyArriveLate(t *testing.T) {
 	r := newRules()
 	r.push(messages("g", "a", "b"))
-	r.finish(r.started[0], "failed")
+	r.finish(r.started[0], ending{failure: "failed"})
 	r.push(messages("g", "c"))
 	equal(t, r.requests(), "[b c] true 0", "[a] false 2")
 }
@@ -162,7 +164,7 @@ func TestTheRetryDelayDoublesUpToItsMaximum(t *testing.T) {
 		r, one := newRules(), messages("", "a")
 		one[0].Attributes["ApproximateReceiveCount"] = receives
 		r.push(one)
-		r.finish(r.started[0], "failed")
+		r.finish(r.started[0], ending{failure: "failed"})
 		equal(t, r.requests(), "[a] false "+delay)
 	}
 }
@@ -188,7 +190,7 @@ func TestALostLeaseCancelsItsHandlerAndIsNeverReleased(t *testing.T) {
 	r := newRules()
 	r.push(messages("", "a"))
 	r.tick(r.began.Add(30 * time.Second))
-	r.finish(r.started[0], "cancelled")
+	r.finish(r.started[0], ending{failure: "cancelled"})
 	equal(t, r.causes, ErrLeaseLost)
 	equal(t, r.requests())
 }
