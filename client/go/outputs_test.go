@@ -104,7 +104,8 @@ func endingWith(t *testing.T, bodies ...string) (ended ending) {
 
 func TestARequestHasAHundredOutputsOfAMebibyte(t *testing.T) {
 	fit := func(bodies ...string) int {
-		return fitting(step{kind: deleteAndSend}, slices.Repeat([]*delivery{{outputs: endingWith(t, bodies...).outputs}}, 200))
+		one := &delivery{outputs: endingWith(t, bodies...).outputs}
+		return fitting(step{kind: deleteAndSend}, slices.Repeat([]*delivery{one}, 200))
 	}
 	equal(t, []int{fit(numbers(10)...), fit(strings.Repeat("x", 400_000)), fit(strings.Repeat("x", 1<<20))}, 10, 2, 1)
 }
@@ -177,6 +178,6 @@ func TestARejectionCarriesItsReasonAndSendsNothing(t *testing.T) {
 func TestOnlyTheDefaultDelayYieldsToTheQueue(t *testing.T) {
 	for options, want := range map[WorkOptions]bool{{}: true, {RetrySeconds: 5}: false, {RetrySecondsMax: 9}: false} {
 		release := releaseAfter(t, options, errors.New("failed"))
-		equal(t, []any{release.DefaultDelay, release.Reject, release.VisibilityTimeout}, any(want), false, int32(5))
+		equal(t, []any{release.DefaultDelay, release.Reject, release.VisibilityTimeout}, any(want), false, any(int32(5)))
 	}
 }

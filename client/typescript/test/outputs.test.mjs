@@ -132,7 +132,7 @@ test('outputs go with the delete as they were added, and carry the trace', async
   assert.deepEqual(output, {
     topicArn: 'paid',
     messageBody: 'id',
-    messageAttributes: { k: { dataType: 'String', stringValue: 'v' } },
+    messageAttributes: { k: { dataType: 'String', stringValue: 'v', stringListValues: [], binaryListValues: [] } },
     messageGroupId: '',
     messageDeduplicationId: '',
   });
