@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Client, consume, Putter, Sender, work } from 'sluice-client';
+import { Client, consume, Publisher, Putter, Reject, Sender, work } from 'sluice-client';
 
 const [mode, name, ...numbers] = process.argv.slice(2);
 const client = new Client({ timeoutMs: 1_000 * process.env.TIMEOUT_SECONDS });
@@ -15,8 +15,14 @@ function endOfInput() {
   return ended.signal;
 }
 
-async function handle({ body }, { signal }) {
+async function handle({ body }, { signal, send, publish }) {
   say('begin', body);
+  if (body.startsWith('output ')) {
+    const [, target, messageBody] = body.split(' ');
+    publish(target, { messageBody });
+    send(target, { messageBody });
+  }
+  if (body === 'reject') throw new Reject('no such card');
   if (body === 'fail') throw new Error('card declined');
   if (body === 'panic') throw { cause: 'card declined' };
   if (body === 'exit') process.exit(3);
@@ -47,6 +53,17 @@ const modes = {
   async call() {
     for await (const messageBody of createInterface(process.stdin)) {
       say('called', await outcome(client.queues.sendMessage({ queueUrl: name, messageBody })));
+    }
+  },
+  async publish() {
+    const publisher = new Publisher(client, name);
+    for await (const line of createInterface(process.stdin)) {
+      const outcomes = [];
+      for (const [idempotencyKey, message] of line.split(' ').map((word) => word.split('='))) {
+        const { stored } = await publisher.add({ message, idempotencyKey });
+        outcomes.push(stored.then(({ replayed }) => (replayed ? 'replayed' : 'ok')).catch((error) => error.code));
+      }
+      say('outcomes', (await Promise.all(outcomes)).join(' '));
     }
   },
   async put(count) {

@@ -43,6 +43,18 @@ def call(client, queue):
         say("called", outcome(lambda request=request: client.queues.SendMessage(request)))
 
 
+def publish(client, topic):
+    publisher = sluice.Publisher(client, topic)
+    for line in sys.stdin:
+        pairs = [word.split("=") for word in line.split()]
+        results = [publisher.publish(body, idempotency_key=key) for key, body in pairs]
+        say("outcomes", " ".join("replayed" if is_replayed(one) else outcome(one.result) for one in results))
+
+
+def is_replayed(result):
+    return not result.exception() and result.result().replayed
+
+
 def put(client, stream, count):
     with sluice.Putter(client, stream) as putter:
         for number in range(count):
@@ -51,6 +63,12 @@ def put(client, stream, count):
 
 def handle(message):
     say("begin", message.body)
+    if message.body.startswith("output "):
+        _, target, text = message.body.split()
+        sluice.current_delivery().publish(target, text)
+        sluice.current_delivery().send(target, text)
+    if message.body == "reject":
+        raise sluice.Reject("no such card")
     if message.body == "fail":
         raise ValueError("card declined")
     if message.body == "panic":
@@ -84,5 +102,5 @@ def member(client, stream, millis):
 
 
 with sluice.Client(sluice.Settings(timeout=int(os.environ["TIMEOUT_SECONDS"]))) as opened:
-    mode = {"send": send, "call": call, "put": put, "work": work, "member": member}[sys.argv[1]]
+    mode = {"send": send, "call": call, "publish": publish, "put": put, "work": work, "member": member}[sys.argv[1]]
     mode(opened, sys.argv[2], *map(int, sys.argv[3:]))

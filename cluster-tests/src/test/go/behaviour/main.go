@@ -29,6 +29,8 @@ func main() {
 			_, err := client.Queues.SendMessage(ctx, &apiv1.SendMessageRequest{QueueUrl: name, MessageBody: lines.Text()})
 			say("called", outcome(err))
 		}
+	case "publish":
+		publish(ctx, client.Publisher(name))
 	case "put":
 		putter := client.Putter(name)
 		for i := range int(number(os.Args[3])) {
@@ -69,9 +71,36 @@ func send(ctx context.Context, sender *sluice.Producer[*sluice.Message, *sluice.
 	}
 }
 
+func publish(ctx context.Context, publisher *sluice.Producer[*sluice.Publication, *sluice.Published]) {
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var results []*sluice.Result[*sluice.Published]
+		for word := range strings.FieldsSeq(lines.Text()) {
+			key, body, _ := strings.Cut(word, "=")
+			result, err := publisher.Add(ctx, &sluice.Publication{Message: body, IdempotencyKey: key})
+			check(err)
+			results = append(results, result)
+		}
+		var outcomes []string
+		for _, result := range results {
+			if published, err := result.Get(ctx); published.GetReplayed() {
+				outcomes = append(outcomes, "replayed")
+			} else {
+				outcomes = append(outcomes, outcome(err))
+			}
+		}
+		say("outcomes", strings.Join(outcomes, " "))
+	}
+}
+
 func handle(ctx context.Context, message *apiv1.Message) error {
 	say("begin", message.Body)
+	if words := strings.Fields(message.Body); words[0] == "output" {
+		check(sluice.CurrentDelivery(ctx).Publish(ctx, words[1], &sluice.Output{MessageBody: words[2]}))
+		check(sluice.CurrentDelivery(ctx).Send(ctx, words[1], &sluice.Output{MessageBody: words[2]}))
+	}
 	switch message.Body {
+	case "reject":
+		return sluice.Reject("no such card")
 	case "fail":
 		return errors.New("card declined")
 	case "panic":

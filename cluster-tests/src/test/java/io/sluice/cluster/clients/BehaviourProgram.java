@@ -21,8 +21,11 @@ import io.sluice.client.StreamConsumer;
 import io.sluice.client.StreamConsumerOptions;
 import io.sluice.client.StreamProducer;
 import io.sluice.client.StreamRecord;
+import io.sluice.client.TopicMessage;
 import io.sluice.client.consumer.ConsumerSettings;
+import io.sluice.client.consumer.Delivery;
 import io.sluice.client.consumer.QueueConsumer;
+import io.sluice.client.consumer.Reject;
 import io.sluice.client.preset.Recommended;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,6 +33,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +47,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code send QUEUE}: sends the words of each line to one message group and flushes; {@code resume} resumes it
  *   <li>{@code call QUEUE}: sends each line with a call of its own
+ *   <li>{@code publish TOPIC}: publishes the words of each line, which are {@code KEY=BODY}
  *   <li>{@code put STREAM COUNT}: puts the numbers from 0 under one key
  *   <li>{@code work QUEUE CONCURRENCY TIMEOUT_SECONDS}: handles messages as their bodies say, until the input ends
  *   <li>{@code member STREAM MILLIS}: takes so long for each record; the queue of the same name gets dead letters
@@ -66,6 +71,7 @@ public final class BehaviourProgram {
                     INPUT.lines()
                             .forEach(line -> say(
                                     "called", outcome(client.queues().async().send(name, OutgoingMessage.of(line)))));
+                case "publish" -> INPUT.lines().forEach(line -> publish(client, name, line));
                 case "put" -> put(client, name, Integer.parseInt(words[2]));
                 case "work" -> work(client, name, Integer.parseInt(words[2]), Integer.parseInt(words[3]));
                 case "member" -> member(client, name, Integer.parseInt(words[2]));
@@ -88,6 +94,20 @@ public final class BehaviourProgram {
             say("flushed", isFlushed(sender) ? "ok" : "failed");
             say("outcomes", String.join(" ", outcomes));
         }
+    }
+
+    private static void publish(SluiceClient client, String topic, String line) {
+        List<String> outcomes = new ArrayList<>();
+        for (String word : line.split(" ", -1)) {
+            String[] parts = word.split("=", -1);
+            try {
+                TopicMessage message = TopicMessage.of(parts[1]).withKey(parts[0]);
+                outcomes.add(client.topics().publish(topic, message).replayed() ? "replayed" : "ok");
+            } catch (SluiceException.Rejected refused) {
+                outcomes.add(refused.code());
+            }
+        }
+        say("outcomes", String.join(" ", outcomes));
     }
 
     private static boolean isFlushed(QueueSender sender) {
@@ -121,7 +141,13 @@ public final class BehaviourProgram {
 
     private static void handle(String body) throws InterruptedException {
         say("begin", body);
+        if (body.startsWith("output ")) { // output TARGET TEXT, for the topic and the queue of that name
+            String[] words = body.split(" ", -1);
+            Delivery.current().publish(words[1], TopicMessage.of(words[2]));
+            Delivery.current().send(words[1], OutgoingMessage.of(words[2]));
+        }
         switch (body) {
+            case "reject" -> throw new Reject("no such card");
             case "fail" -> throw new IllegalStateException("card declined");
             case "panic" -> throw new AssertionError("card declined");
             case "exit" -> Runtime.getRuntime().halt(3);

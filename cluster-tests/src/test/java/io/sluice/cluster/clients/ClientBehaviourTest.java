@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -217,6 +218,86 @@ final class ClientBehaviourTest {
             assertThat(worker.said("cancelled")).hasSize(2);
             assertThat(run.drain("dead-" + queue)).containsExactly("fail", "panic", "hang");
         });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> outputsAreSentOnceWhileConnectionsBreak() {
+        return inAllLanguages(run -> {
+            String queue = run.createQueue(false, 100);
+            String out = createTargets(queue);
+            run.send(
+                    queue,
+                    numbers(600).stream()
+                            .map(text -> "output " + out + " " + text)
+                            .toList());
+            Program worker = run.start("work", queue, 4, 0);
+
+            for (int count : List.of(20, 200, 400)) {
+                worker.awaitSaid("end", count);
+                run.link.closeConnections();
+            }
+
+            await().atMost(PATIENCE).until(() -> run.isEmpty(queue));
+            assertOutputs(run, out, numbers(600));
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aRefusedOutputIsAFailureAndARejectionNeedsOneAttempt() {
+        return inAllLanguages(run -> {
+            String queue = run.createQueue(true, 2);
+            String out = createTargets(queue);
+            client.topics().createTopic("no-queue-" + out);
+            String refused = "output no-queue-" + out + " b";
+            run.send(queue, List.of("output " + out + " a", refused, "reject", "output " + out + " c"));
+
+            Program worker = run.start("work", queue, 4, 0);
+
+            await().atMost(PATIENCE).until(() -> run.isEmpty(queue) && run.visible("dead-" + queue) == 2);
+            assertOutputs(run, out, List.of("a", "c"));
+            assertThat(worker.said("begin"))
+                    .containsExactly("output " + out + " a", refused, refused, "reject", "output " + out + " c");
+            assertThat(Topics.drain(client, "dead-" + queue))
+                    .extracting(dead -> Objects.requireNonNull(dead.deadLetter())
+                            .failedReceives()
+                            .getLast()
+                            .reason())
+                    .satisfiesExactly(
+                            reason -> assertThat(reason).contains("Output 2 for no-queue-", "does not exist"),
+                            reason -> assertThat(reason).isEqualTo("no such card"));
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aReusedKeyOfAPublishFailsAlone() {
+        return inAllLanguages(run -> {
+            String out = createTargets(run.createQueue(false, 1));
+            Program publisher = run.start("publish", out);
+
+            publisher.tell("k1=a");
+            publisher.tell("k2=b k3=c k1=other k1=a k4=d");
+
+            assertThat(publisher.awaitSaid("outcomes", 2))
+                    .containsExactly("ok", "ok ok IdempotentParameterMismatch replayed ok");
+            assertThat(Topics.bodies(client, out, "events-" + out)).containsExactlyInAnyOrder("a", "b", "c", "d");
+        });
+    }
+
+    /** Returns the name of a new queue and of a new topic, to which the queue {@code events-NAME} subscribes. */
+    private String createTargets(String source) {
+        String name = "out-" + source.replace('.', '-');
+        client.queues().createQueue(name);
+        client.queues().createQueue("events-" + name);
+        client.topics().createTopic(name);
+        client.topics().subscribe(name, "events-" + name, Map.of("RawMessageDelivery", "true"));
+        return name;
+    }
+
+    private void assertOutputs(BehaviourRun run, String target, List<String> bodies) {
+        for (String queue : List.of(target, "events-" + target)) {
+            await().atMost(PATIENCE).until(() -> run.visible(queue) >= bodies.size());
+            assertThat(run.drain(queue)).containsExactlyInAnyOrderElementsOf(bodies);
+        }
     }
 
     @TestFactory
