@@ -7,6 +7,9 @@ import sys
 
 import boto3
 
+# Unlike MessageId, it stays the same when a dead letter is redriven. "All" does not include it.
+FIRST_ID = "sluice.firstMessageId"
+
 
 def process(body: str) -> str:
     return body.upper()
@@ -15,7 +18,9 @@ def process(body: str) -> str:
 source, target = sys.argv[1:]
 sqs = boto3.client("sqs")
 while True:
-    messages = sqs.receive_message(QueueUrl=source, MaxNumberOfMessages=10, WaitTimeSeconds=20).get("Messages")
+    messages = sqs.receive_message(
+        QueueUrl=source, MaxNumberOfMessages=10, WaitTimeSeconds=20, MessageSystemAttributeNames=[FIRST_ID]
+    ).get("Messages")
     if not messages:
         continue
     sent = sqs.send_message_batch(
@@ -25,7 +30,7 @@ while True:
                 "Id": str(index),
                 "MessageBody": process(message["Body"]),
                 "MessageAttributes": {
-                    "sluice.idempotencyKey": {"DataType": "String", "StringValue": message["MessageId"]}
+                    "sluice.idempotencyKey": {"DataType": "String", "StringValue": message["Attributes"][FIRST_ID]}
                 },
             }
             for index, message in enumerate(messages)

@@ -4,6 +4,13 @@ queues:
     attributes:
       RedrivePolicy: {deadLetterTargetArn: emails-dead, maxReceiveCount: 3}
   emails-dead:
+  # step
+  charges:
+    attributes:
+      RedrivePolicy: {deadLetterTargetArn: charges-dead, maxReceiveCount: 5}
+  charges-dead:
+  receipts:
+  ledger:
   # pay
   payments:
     attributes: {Extensions: true} # lets AWS's SDKs send idempotency keys
@@ -14,6 +21,10 @@ queues:
   readings-dead:
 
 topics:
+  booked:
+    subscriptions:
+      - queue: ledger
+        attributes: {RawMessageDelivery: true}
   orders:
     subscriptions:
       - queue: billing

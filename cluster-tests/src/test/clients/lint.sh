@@ -10,7 +10,7 @@ readonly target=$PWD/cluster-tests/target
 npm run --silent --prefix client/typescript lint
 (cd deploy/examples && "$target/../src/test/node/node_modules/.bin/eslint" -c "$target/../src/test/node/eslint.config.js")
 (cd client/typescript && npx --no -- tsc --ignoreConfig --noEmit --strict --checkJs --skipLibCheck --types node \
-    --target es2025 --module nodenext "$target"/clients/{worker,pay,publish,monitor}.mjs)
+    --target es2025 --module nodenext "$target"/clients/{worker,step,pay,publish,monitor}.mjs)
 for module in client/go deploy/examples/programs/go cluster-tests/src/test/{go,tools/paced-sender}; do
     diff <(gofmt -l "$module") /dev/null
     go vet -C "$module" ./...

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.ClientConfig;
+import io.sluice.client.FailedReceive;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
 import io.sluice.client.ReceivedMessage;
@@ -118,6 +119,25 @@ class ExampleProgramsTest {
                         language == ExampleLanguage.BOTO3 || failed.reason().contains("not an address"));
         assertThat(printed()).containsExactly("sent to ops@example.com");
         assertThat(Topics.depth(client, "emails")).isZero();
+    }
+
+    @Test
+    void aStepSendsItsOutputsAndRejectsABadMessageAtOnce() throws Exception {
+        if (language == ExampleLanguage.BOTO3
+                || !Files.exists(programs().sources().resolve("python/step.py"))) {
+            return; // Neither AWS's API nor release 0.4.0 has outputs.
+        }
+        client.queues().sendBatch("charges", List.of(OutgoingMessage.of("much"), OutgoingMessage.of("1200")));
+        start("step");
+
+        assertThat(Objects.requireNonNull(awaitOnlyMessage("charges-dead").deadLetter())
+                        .failedReceives())
+                .extracting(FailedReceive::reason)
+                .containsExactly("not an amount: much");
+        assertThat(awaitOnlyMessage("ledger").body()).isEqualTo("1200");
+        assertThat(awaitOnlyMessage("receipts").body()).isEqualTo("received 1200 cents");
+        stopPrograms();
+        assertThat(Topics.depth(client, "charges")).isZero();
     }
 
     @Test
