@@ -35,9 +35,11 @@ public sealed interface Output {
                     .containsAll(message.systemAttributes().keySet())) {
                 throw new IllegalArgumentException("the only system attribute of an output is " + TraceContext.HEADER);
             }
-            Stream.of(message.delay(), message.timeToLive())
+            if (Stream.of(message.delay(), message.timeToLive())
                     .filter(Objects::nonNull)
-                    .forEach(Wire::seconds);
+                    .anyMatch(time -> time.getNano() != 0 || time.toSeconds() != (int) time.toSeconds())) {
+                throw new IllegalArgumentException("the times of an output are whole seconds that fit an int");
+            }
         }
 
         @Override
