@@ -111,8 +111,15 @@ final class StepCostTest {
                     .setId(message.getMessageId()));
         }
         // All entries have one target, so a full channel throttles all or none.
-await().atMost(Cluster.HEALTHY_WITHIN).pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(100))
-.untilAsserted(() -> assertThat(route.source().queues().deleteAndSendBatch(request.build()).getFailedList()).isEmpty());
+        await().atMost(Cluster.HEALTHY_WITHIN)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> assertThat(route.source()
+                                .queues()
+                                .deleteAndSendBatch(request.build())
+                                .getFailedList())
+                        .isEmpty());
     }
 
     private Duration cpuTime() {

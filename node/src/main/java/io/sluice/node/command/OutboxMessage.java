@@ -113,7 +113,7 @@ public sealed interface OutboxMessage {
     record OfOutput(ResourceId from, String fromName, Output output, long residence) implements OutboxMessage, Routed {
         private static final int NUMBERS_BYTES = 100;
 
-@Override
+        @Override
         public ResourceId to() {
             return output.target().resource();
         }
@@ -129,7 +129,15 @@ public sealed interface OutboxMessage {
         }
 
         /** With its names and ids, which are ASCII, because a batch has many outputs. */
-@Override public int bytes() { return output.payload().size() + fromName.length() + output.target().name().length() + output.groupId().length() + output.deduplicationId().length() + NUMBERS_BYTES; }
+        @Override
+        public int bytes() {
+            return output.payload().size()
+                    + fromName.length()
+                    + output.target().name().length()
+                    + output.groupId().length()
+                    + output.deduplicationId().length()
+                    + NUMBERS_BYTES;
+        }
     }
 
     /** Tells the catalog that a move task of a queue has started or ended. */

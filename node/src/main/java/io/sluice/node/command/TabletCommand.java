@@ -50,7 +50,9 @@ public sealed interface TabletCommand extends Command {
 
         @Override
         public long rowBytesMax() {
-            return messages.stream().anyMatch(OutboxMessage.OfRelocation.class::isInstance) ? CLEARING_BYTES : MESSAGE_ROW_BYTES * messages.size();
+            return messages.stream().anyMatch(OutboxMessage.OfRelocation.class::isInstance)
+                    ? CLEARING_BYTES
+                    : MESSAGE_ROW_BYTES * messages.size();
         }
     }
 

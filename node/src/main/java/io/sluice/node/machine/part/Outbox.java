@@ -19,12 +19,12 @@ import java.util.List;
  */
 public final class Outbox {
     /**
- * So many outputs count as one message of a batch. They come at the rate of their consumers, and have no history
- * whose size {@link OutboxMessage#bytes} would leave out.
- */
-private static final int OUTPUTS_PER_MESSAGE = 10;
+     * So many outputs count as one message of a batch. They come at the rate of their consumers, and have no history
+     * whose size {@link OutboxMessage#bytes} would leave out.
+     */
+    private static final int OUTPUTS_PER_MESSAGE = 10;
 
-private Outbox() {}
+    private Outbox() {}
 
     public static void add(Tx tx, TabletId to, OutboxMessage message) {
         OutboxChannelRow channel = channel(tx, to);
@@ -79,7 +79,8 @@ private Outbox() {}
     public static TabletReply.OutboxBatch front(View view, TabletQuery.Outbox query) {
         OutboxChannelRow channel = channel(view, query.to());
         List<OutboxMessage> messages = new ArrayList<>();
-        long[] bytes = {0}; int[] weight = {0};
+        long[] bytes = {0};
+        int[] weight = {0};
         view.scan(
                 TabletTables.OUTBOX,
                 new Keys.InTablet(query.to(), channel.first()),
@@ -91,7 +92,7 @@ private Outbox() {}
                     }
                     messages.add(row.message());
                     weight[0] += row.message() instanceof OutboxMessage.OfOutput ? 1 : OUTPUTS_PER_MESSAGE;
-return weight[0] < query.messagesMax() * OUTPUTS_PER_MESSAGE;
+                    return weight[0] < query.messagesMax() * OUTPUTS_PER_MESSAGE;
                 });
         return new TabletReply.OutboxBatch(channel.first(), messages);
     }
