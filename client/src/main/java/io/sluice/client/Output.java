@@ -1,6 +1,7 @@
 package io.sluice.client;
 
 import io.sluice.client.trace.TraceContext;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,8 +38,8 @@ public sealed interface Output {
             }
             if (Stream.of(message.delay(), message.timeToLive())
                     .filter(Objects::nonNull)
-                    .anyMatch(time -> time.getNano() != 0 || time.toSeconds() != (int) time.toSeconds())) {
-                throw new IllegalArgumentException("the times of an output are whole seconds that fit an int");
+                    .anyMatch(time -> !time.equals(Duration.ofSeconds(Math.toIntExact(time.toSeconds()))))) {
+                throw new IllegalArgumentException("the times of an output are whole seconds");
             }
         }
 
