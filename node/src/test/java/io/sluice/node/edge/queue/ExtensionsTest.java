@@ -79,6 +79,24 @@ final class ExtensionsTest {
     }
 
     @Test
+    void aCopyIsComparedByItsKeyAndIsNotScheduledAgain() {
+        SendMessageBatchRequest.Builder batch =
+                SendMessageBatchRequest.newBuilder().setQueueUrl("jobs.fifo");
+        batch.addEntriesBuilder()
+                .setId("e")
+                .setMessageBody("m")
+                .setMessageGroupId("g")
+                .setMessageDeduplicationId("twice-in-the-backlog")
+                .setIdempotencyKey("id")
+                .putMessageAttributes("sluice.deliverAt", QueueApi.string("2020-01-01T00:00:00Z"))
+                .putMessageSystemAttributes("sluice.copyKey", QueueApi.string("digest"));
+
+        var unused = api.queues.sendMessageBatch(batch.build());
+
+        assertThat(sent()).extracting(Outgoing::deduplicationId).containsExactly("digest");
+    }
+
+    @Test
     void otherQueuesStayAsStrictAsAws() {
         send(message("plain", "sluice.unknown=none"));
 

@@ -19,8 +19,8 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * The system attributes that a link adds to an entry of a batch. None is stored with the message, and none is part of
- * the content that an idempotency key compares: the rest of a lifetime differs at each attempt.
+ * The system attributes that a link or an import adds to an entry of a batch. None is stored with the message, and none
+ * is part of the content that an idempotency key compares: the rest of a lifetime differs at each attempt.
  */
 final class CopyTerms {
     private static final Map<String, Pattern> VALUES = Map.of(
@@ -72,13 +72,16 @@ final class CopyTerms {
             }
         }
         Outgoing plain = message.outgoing();
+        // A backlog can hold one deduplication id twice. The payload keeps it, and the queue compares the key instead.
+        Optional<String> comparedId = text(entry, ReservedAttributes.COPY_KEY)
+                .filter(_ -> target.fifo() && plain.key().isPresent());
         Outgoing copy = new Outgoing(
                 plain.payload(),
                 plain.sizeBytes(),
                 plain.delayMillis(),
                 plain.groupId(),
-                plain.deduplicationId(),
-                plain.byContent(),
+                comparedId.orElse(plain.deduplicationId()),
+                plain.byContent() && comparedId.isEmpty(),
                 text(entry, ReservedAttributes.MILLIS_TO_LIVE)
                         .map(Long::parseLong)
                         .map(millis -> millis == 0
@@ -99,11 +102,12 @@ final class CopyTerms {
     /**
      * The links of release 0.4.0 use the id as the key, and their messages must not be stored again. So the id is
      * still looked up. While such a node may run, the id also stays the key, and the link's key is its content.
+     * An import gives one key for both, which is looked up once.
      */
     private static IdempotencyKey key(String key, IdempotencyKey byId, Target target) {
         Bytes content = new Bytes(
                 Hashing.sha256().hashString(key, StandardCharsets.US_ASCII).asBytes());
-        return target.formerKeys()
+        return target.formerKeys() && !key.equals(byId.key())
                 ? new IdempotencyKey(key, byId.windowMillis(), content, byId.key(), byId.content())
                 : new IdempotencyKey(byId.key(), byId.windowMillis(), content);
     }

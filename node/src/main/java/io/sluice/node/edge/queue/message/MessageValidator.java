@@ -196,8 +196,9 @@ public final class MessageValidator {
 
     private Validated<ValidatedMessage> extended(Given given, ExtensionAttributes asked, Extensions queue) {
         long delaySeconds = given.delaySeconds().orElse(0);
-        // A received message that is sent again with a delay still has its old time.
+        // A received message that is sent again with a delay still has its old time, and so has a copy.
         OptionalLong deliverAtMillis = asked.deliverAtMillis().stream()
+                .filter(_ -> !given.terms().linkCopy())
                 .filter(millis -> delaySeconds == 0 || millis > queue.nowMillis())
                 .findAny();
         if ((deliverAtMillis.isPresent() && delaySeconds != 0)
