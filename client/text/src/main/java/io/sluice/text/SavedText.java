@@ -2,6 +2,7 @@ package io.sluice.text;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -58,6 +59,28 @@ public final class SavedText {
         };
     }
 
+    /** For a parser that reads into an array. It gets all text before the first invalid byte, and then the error. */
+    public static Reader stream(String name, InputStream in) throws IOException {
+        return new FilterReader(decoding(in)) {
+            private long line = 1;
+            private boolean invalid;
+
+            @Override
+            public int read(char[] chars, int offset, int length) throws IOException {
+                int count = invalid ? 0 : super.read(chars, offset, length);
+                int valid = 0;
+                while (valid < count && chars[offset + valid] != NO_TEXT.charAt(0)) {
+                    line += chars[offset + valid++] == '\n' ? 1 : 0;
+                }
+                invalid |= valid < count;
+                if (invalid && valid == 0) {
+                    throw noText(name, line);
+                }
+                return Math.min(valid, count);
+            }
+        };
+    }
+
     /** Accepts invalid bytes, because PEM allows any text around its blocks. They become zeros. */
     public static String pem(byte[] content) throws IOException {
         return decoding(new ByteArrayInputStream(content)).readAllAsString();
@@ -65,15 +88,22 @@ public final class SavedText {
 
     /** Reads a file without decoding it. */
     public static byte[] bytes(Path file, int bytesMax) throws IOException {
-        if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a directory, not a file");
-        }
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(bytesMax + 1);
             if (bytes.length > bytesMax) {
                 throw new IOException(file + " is larger than " + bytesMax + " bytes");
             }
             return bytes;
+        }
+    }
+
+    /** Opens a file of any size without decoding it. */
+    public static InputStream open(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory, not a file");
+        }
+        try {
+            return Files.newInputStream(file);
         } catch (NoSuchFileException missing) {
             throw new IOException("there is no file " + file, missing);
         } catch (AccessDeniedException denied) {
@@ -99,8 +129,11 @@ public final class SavedText {
         if (invalid < 0) {
             return text;
         }
-        long line = firstLine + text.substring(0, invalid + 1).lines().count() - 1;
-        throw new IOException(
+        throw noText(name, firstLine + text.substring(0, invalid + 1).lines().count() - 1);
+    }
+
+    private static IOException noText(String name, long line) {
+        return new IOException(
                 name + " is not UTF-8, nor UTF-16 with a byte-order mark: see line " + line + "; save it as UTF-8");
     }
 }
