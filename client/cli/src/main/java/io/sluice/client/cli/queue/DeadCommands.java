@@ -1,10 +1,10 @@
 package io.sluice.client.cli.queue;
 
+import io.sluice.api.v1.ListMessageMoveTasksResultEntry;
 import io.sluice.client.BrowseOptions;
 import io.sluice.client.BrowsePage;
 import io.sluice.client.DeadLetterGroup;
 import io.sluice.client.DeadLetterSelection;
-import io.sluice.client.MoveInfo;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
@@ -46,7 +46,10 @@ public final class DeadCommands implements Runnable {
         @Parameters(index = "0", paramLabel = "QUEUE", description = "Name or URL of the dead-letter queue.")
         private String queue;
 
-        @Option(names = "--reason", paramLabel = "TEXT", description = "Only messages with this reason; repeatable.")
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                description = "Only messages with this reason: whole, or with # as 'dead groups' shows it; repeatable.")
         private List<String> reasons = new ArrayList<>();
 
         @Option(
@@ -62,7 +65,7 @@ public final class DeadCommands implements Runnable {
                 names = "--where",
                 paramLabel = "EXPRESSION",
                 defaultValue = "",
-                description = "Only messages matching this CEL expression (see 'msg search').")
+                description = "Only messages that match this CEL expression. " + ChosenMessages.VARIABLES)
         private String expression;
 
         String queue() {
@@ -129,7 +132,7 @@ public final class DeadCommands implements Runnable {
     @Command(
             name = "groups",
             mixinStandardHelpOptions = true,
-            description = "Counts dead letters by reason and source queue.")
+            description = "Counts dead letters by source queue and reason, with # for the numbers and ids in it.")
     static final class Groups implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -220,33 +223,36 @@ public final class DeadCommands implements Runnable {
     @Command(
             name = "undo",
             mixinStandardHelpOptions = true,
-            description = "Moves the messages of a redrive back to the dead-letter queue, and waits for them."
+            description = "Moves the messages of a redrive or a 'msg move' back, and waits for them."
                     + " Those that were received since stay; it then exits with 4.")
     static final class Undo implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
 
-        @Parameters(paramLabel = "HANDLE", description = "Handle of the redrive.")
+        @Parameters(paramLabel = "HANDLE", description = "Handle of the redrive or move.")
         private String handle;
 
         @Override
         public Integer call() throws InterruptedException {
             return cluster.call((client, out) -> {
                 List<String> handles = client.deadLetters().undo(handle);
-                long redriven = MoveCommands.awaitEnd(client, handle).moved();
-                List<MoveInfo> moves = new ArrayList<>();
+                long redriven =
+                        new MoveTask(client.services(), handle).awaitEnd().getApproximateNumberOfMessagesMoved();
+                List<ListMessageMoveTasksResultEntry> moves = new ArrayList<>();
                 for (String started : handles) {
-                    moves.add(MoveCommands.awaitEnd(client, started));
+                    moves.add(new MoveTask(client.services(), started).awaitEnd());
                 }
-                long returned = moves.stream().mapToLong(MoveInfo::moved).sum();
+                long returned = moves.stream()
+                        .mapToLong(ListMessageMoveTasksResultEntry::getApproximateNumberOfMessagesMoved)
+                        .sum();
                 out.print(
                         () -> Fields.of("task_handles", handles, "redriven", redriven, "returned", returned),
                         () -> String.join("\n", handles));
                 moves.stream()
-                        .filter(move -> !move.status().equals("COMPLETED"))
+                        .filter(move -> !move.getStatus().equals("COMPLETED"))
                         .forEach(move -> cluster.err()
-                                .println("the move out of " + move.sourceArn() + " ended as " + move.status() + " "
-                                        + move.failureReason()));
+                                .println("the move out of " + move.getSourceArn() + " ended as " + move.getStatus()
+                                        + " " + move.getFailureReason()));
                 cluster.err().println(returned + " of " + redriven + " messages returned");
                 return returned < redriven ? ExitCode.CONDITION : ExitCode.OK;
             });

@@ -2,6 +2,7 @@ package io.sluice.client.cli.queue;
 
 import io.sluice.client.BrowseOptions;
 import io.sluice.client.BrowsePage;
+import io.sluice.client.cli.saved.ImportCommand;
 import io.sluice.client.cli.support.Cluster;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,19 +14,29 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Commands that browse, search and trace messages without receiving them. */
+/** Commands that work on the messages in a queue without receiving them. */
 @Command(
         name = "msg",
         mixinStandardHelpOptions = true,
-        description = "Shows messages without receiving them; their state and receive counts do not change.",
-        subcommands = {MessageCommands.Peek.class, SearchCommand.class, TailCommand.class, TraceCommand.class})
+        description = "Shows, exports, imports, moves and deletes messages without receiving them.",
+        subcommands = {
+            MessageCommands.Peek.class,
+            SearchCommand.class,
+            TailCommand.class,
+            TraceCommand.class,
+            MessageExportCommand.class,
+            ImportCommand.class,
+            ChosenCommands.Move.class,
+            ChosenCommands.Delete.class
+        })
 public final class MessageCommands implements Runnable {
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: peek, search, tail or trace");
+        throw new ParameterException(
+                spec.commandLine(), "missing subcommand: peek, search, tail, trace, export, import, move or delete");
     }
 
     @Command(

@@ -2,8 +2,10 @@ package io.sluice.client.cli.queue;
 
 import io.sluice.client.MessageAttribute;
 import io.sluice.client.ReceivedMessage;
+import io.sluice.client.cli.saved.SavedMessage;
 import io.sluice.client.cli.support.Fields;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,6 +28,14 @@ final class MessageView {
                 .forEach((name, attribute) ->
                         attributes.put(name, Fields.of("type", attribute.type(), "value", value(attribute))));
         object.put("attributes", attributes);
+        String millisToLive = message.systemAttributes().get(SavedMessage.MILLIS_TO_LIVE);
+        if (millisToLive != null) {
+            // A file is read later, when the rest of the lifetime is shorter.
+            object.put(
+                    "expires",
+                    Instant.ofEpochMilli(System.currentTimeMillis() + Long.parseLong(millisToLive))
+                            .toString());
+        }
         if (message.deadLetter() != null) {
             object.put("dead_letter", DeadLetterView.object(message.deadLetter()));
         }

@@ -1,14 +1,12 @@
 package io.sluice.client.cli.queue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.sluice.client.MoveInfo;
+import io.sluice.api.v1.ListMessageMoveTasksResultEntry;
 import io.sluice.client.MoveOptions;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
-import java.io.IOException;
-import java.util.Base64;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +21,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "move",
         mixinStandardHelpOptions = true,
-        description = "Moves messages out of dead-letter queues.",
+        description =
+                "Moves messages out of dead-letter queues, and lists and cancels the moves and deletions of any queue.",
         subcommands = {MoveCommands.Start.class, MoveCommands.Listing.class, MoveCommands.Cancel.class})
 public final class MoveCommands implements Runnable {
-    private static final int MOVES_KEPT = 10;
-    private static final long POLL_MILLIS = 200;
 
     @Spec
     private CommandSpec spec;
@@ -44,32 +41,9 @@ public final class MoveCommands implements Runnable {
                 : client.queues().attributes(queue, List.of("QueueArn")).getOrDefault("QueueArn", "");
     }
 
-    /** Waits until a redrive or an undo has ended. Its handle is JSON in base64, and names its queue. */
-    static MoveInfo awaitEnd(SluiceClient client, String handle) throws InterruptedException {
-        String source;
-        try {
-            source = new ObjectMapper()
-                    .readTree(Base64.getDecoder().decode(handle))
-                    .path("sourceArn")
-                    .asText();
-        } catch (IOException e) {
-            throw new IllegalArgumentException("this is not the handle of a move: " + handle, e);
-        }
-        while (true) {
-            MoveInfo move = client.queues().listMoves(source, MOVES_KEPT).stream()
-                    .filter(listed -> listed.redriveHandle().equals(handle))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(source + " no longer lists the move " + handle));
-            if (!List.of("RUNNING", "CANCELLING").contains(move.status())) {
-                return move;
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
-    }
-
     /** The queue that messages are moved out of. */
     static final class Source {
-        @Parameters(index = "0", paramLabel = "QUEUE", description = "Name, URL or ARN of the dead-letter queue.")
+        @Parameters(index = "0", paramLabel = "QUEUE", description = "Name, URL or ARN of the queue.")
         private String queue;
 
         String arn(SluiceClient client) {
@@ -77,22 +51,25 @@ public final class MoveCommands implements Runnable {
         }
     }
 
-    private static Map<String, Object> shown(MoveInfo move) {
+    private static Map<String, Object> shown(ListMessageMoveTasksResultEntry move) {
         Map<String, Object> shown = new LinkedHashMap<>();
-        shown.put("status", move.status());
-        shown.put("moved", move.moved());
-        shown.put("to_move", move.toMove());
-        shown.put("source_arn", move.sourceArn());
-        shown.put("destination_arn", move.destinationArn());
-        shown.put("messages_per_second", move.messagesPerSecond());
-        shown.put("started", move.started().toString());
-        shown.put("creator", move.creator());
-        shown.put("failure_reason", move.failureReason());
-        shown.put("task_handle", move.taskHandle());
-        if (!move.redriveHandle().isEmpty()) {
-            shown.put("redrive_handle", move.redriveHandle());
-            shown.put("scanned", move.scanned());
-            shown.put("left_behind", move.leftBehind());
+        shown.put("status", move.getStatus());
+        shown.put("moved", move.getDiscards() ? 0 : move.getApproximateNumberOfMessagesMoved());
+        shown.put("deleted", move.getDiscards() ? move.getApproximateNumberOfMessagesMoved() : 0);
+        shown.put("discards", move.getDiscards());
+        shown.put("to_move", move.getApproximateNumberOfMessagesToMove());
+        shown.put("source_arn", move.getSourceArn());
+        shown.put("destination_arn", move.getDestinationArn());
+        shown.put("messages_per_second", move.getMaxNumberOfMessagesPerSecond());
+        shown.put("started", Instant.ofEpochMilli(move.getStartedTimestamp()).toString());
+        shown.put("creator", move.getCreator());
+        shown.put("failure_reason", move.getFailureReason());
+        shown.put("task_handle", move.getTaskHandle());
+        if (!move.getRedriveHandle().isEmpty()) {
+            shown.put("redrive_handle", move.getRedriveHandle());
+            shown.put("expression", move.getExpression());
+            shown.put("scanned", move.getScanned());
+            shown.put("left_behind", move.getLeftBehind());
         }
         return shown;
     }
@@ -135,7 +112,7 @@ public final class MoveCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Lists the most recent moves out of a queue.")
+            description = "Lists the most recent moves and deletions of a queue.")
     static final class Listing implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -152,33 +129,39 @@ public final class MoveCommands implements Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                List<MoveInfo> moves = client.queues().listMoves(source.arn(client), max);
+                List<ListMessageMoveTasksResultEntry> moves = MoveTask.list(client.services(), source.arn(client), max);
                 out.print(
                         () -> Map.of(
                                 "moves", moves.stream().map(MoveCommands::shown).toList()),
                         () -> Output.table(
                                 List.of(
-                                        "STATUS", "MOVED", "TOTAL", "TARGET", "STARTED", "CREATOR", "FAILURE",
-                                        "HANDLE"),
+                                        "STATUS", "MOVED", "DELETED", "TOTAL", "TARGET", "WHERE", "STARTED", "CREATOR",
+                                        "FAILURE", "HANDLE"),
                                 moves.stream().map(Listing::row).toList()));
             });
         }
 
-        private static List<String> row(MoveInfo move) {
-            String to = move.destinationArn();
+        /** A task that selects its messages does not know their total. One that has moved some can be undone. */
+        private static List<String> row(ListMessageMoveTasksResultEntry move) {
+            String to = move.getDestinationArn();
+            String target = to.isEmpty() ? "sources" : to.substring(to.lastIndexOf(':') + 1);
+            String taken = Long.toString(move.getApproximateNumberOfMessagesMoved());
+            boolean selects = !move.getRedriveHandle().isEmpty();
             return List.of(
-                    move.status(),
-                    Long.toString(move.moved()),
-                    Long.toString(move.toMove()),
-                    to.isEmpty() ? "sources" : to.substring(to.lastIndexOf(':') + 1),
-                    move.started().toString(),
-                    move.creator(),
-                    move.failureReason(),
-                    move.taskHandle());
+                    move.getStatus(),
+                    move.getDiscards() ? "-" : taken,
+                    move.getDiscards() ? taken : "-",
+                    selects ? "-" : Long.toString(move.getApproximateNumberOfMessagesToMove()),
+                    move.getDiscards() ? "-" : target,
+                    move.getExpression().replaceAll("\\s+", " "),
+                    Instant.ofEpochMilli(move.getStartedTimestamp()).toString(),
+                    move.getCreator(),
+                    move.getFailureReason() + (move.getLeftBehind() > 0 ? " (" + move.getLeftBehind() + " left)" : ""),
+                    selects && !move.getDiscards() ? move.getRedriveHandle() : move.getTaskHandle());
         }
     }
 
-    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Stops a running move.")
+    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Stops a running move or deletion.")
     static final class Cancel implements Callable<Integer> {
         @Mixin
         private Cluster cluster;

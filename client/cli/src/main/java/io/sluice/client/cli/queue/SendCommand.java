@@ -5,6 +5,7 @@ import io.sluice.client.OutgoingMessage;
 import io.sluice.client.QueueSender;
 import io.sluice.client.SentMessage;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.saved.SavedLines;
 import io.sluice.client.cli.support.AttributeText;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
@@ -150,6 +151,12 @@ public final class SendCommand implements Callable<Integer> {
     }
 
     private void sendAll(QueueSender sender, List<String> texts, Map<String, MessageAttribute> parsed) {
+        if (sent + failed == 0 && SavedLines.isSaved(texts.getFirst())) {
+            // Not refused: the verb that writes these lines may have deleted their messages.
+            cluster.err()
+                    .println("sluice: this looks like saved messages, and each is sent with all its JSON as the body;"
+                            + " to get them back as they were, use 'sluice msg import'");
+        }
         @Nullable Duration delay = delaySeconds == null ? null : Duration.ofSeconds(delaySeconds);
         List<CompletableFuture<SentMessage>> futures = new ArrayList<>();
         for (String text : texts) {

@@ -45,8 +45,18 @@ public final class Output {
     }
 
     public void object(Map<String, Object> object) {
+        line(toJson(object));
+    }
+
+    /** Prints one on each line, and flushes only after the last. */
+    public void objects(List<Map<String, Object>> objects) {
+        objects.forEach(object -> out.print(toJson(object) + "\n"));
+        requireWritten();
+    }
+
+    private static String toJson(Map<String, Object> object) {
         try {
-            line(Json.MAPPER.writeValueAsString(object));
+            return Json.MAPPER.writeValueAsString(object);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("maps, lists, texts and numbers are always JSON", e);
         }
