@@ -62,6 +62,23 @@ final class ApplyTest {
     }
 
     @Test
+    void aRetryPolicyIsAMappingAndAWrongOneIsRefusedAtItsLine() throws IOException {
+        String file = """
+                topics: {keyed: {attributes: {IdempotencyWindow: 3600}}}
+                queues:
+                  retried:
+                    attributes:
+                      RetryPolicy: {maxSeconds: 900, minSeconds: %d}
+                """;
+
+        applied("retry.yaml", file.formatted(5));
+
+        assertThat(applied("retry.yaml", file.formatted(5))).isEqualTo("nothing to change\n");
+        assertThat(applied("retry.yaml", file.formatted(6))).isEqualTo("change queue retried: RetryPolicy\n");
+        assertThat(refused("retry.yaml", file.formatted(0))).contains("retry.yaml, line 5", "minSeconds must be");
+    }
+
+    @Test
     void aTemplateMayBeEditedAndMovedAndKeepsItsStack() throws IOException {
         String edited = WORKER.formatted("edited", "QueueName: kept, DelaySeconds: 1");
         applied("first/template.yaml", WORKER.formatted("first", "QueueName: kept"), MAIL);

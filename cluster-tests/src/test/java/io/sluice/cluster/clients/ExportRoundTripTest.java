@@ -59,6 +59,7 @@ final class ExportRoundTripTest {
             "(Get|List|Describe|Check|Test|Diagnose|Trace|Browse|Search|Send|Receive|Consume|Publish|PutRecord"
                     + "|ChangeMessage|Purge|Redrive|Redeliver|Un|Delete|Remove|Deregister|Disable|Decrease|Stop).*"
                     + "|.*(MoveTask|MessageGroup(Head)?|Shards?|PhoneNumber)|CancelSchedule|RescheduleMessage"
+                    + "|(Move|Discard)Messages"
                     + "|SpreadStream|ResetConsumerGroup|ConfirmSubscription|CreatePlatformEndpoint"
                     + "|Set(Endpoint|PlatformApplication)Attributes|Create(Queue|Topic|Stream)|Subscribe"
                     // These two change what CreatePipe sets.

@@ -18,6 +18,7 @@ import io.sluice.cluster.harness.Requests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -104,6 +105,31 @@ final class DeadVerbsTest {
         Operator.Ended again = operator.execute("dead undo " + handle);
         assertThat(again.err()).contains("0 of 1 messages returned");
         assertThat(again.exitCode()).isEqualTo(4);
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void rejectedMessagesAreSelectedByTheirMaskedReason() {
+        String dead = "verbs-rejected-dead";
+        queues.create(dead);
+        cluster.createQueue("verbs-rejected", Map.of("RedrivePolicy", Requests.redrivePolicy(dead, 100)));
+        for (String reason : List.of("order 17 timed out", "order 18 timed out", "no address")) {
+            queues.send("verbs-rejected", reason);
+            String receipt =
+                    operator.json("receive verbs-rejected").findValue("receipt").asText();
+            operator.json("release verbs-rejected " + receipt + " --reject", "--reason", reason);
+        }
+        eventually(() -> assertThat(queues.bodies(dead)).hasSize(3));
+
+        String masked =
+                operator.json("dead groups " + dead).at("/groups/0/reason").asText();
+
+        assertThat(masked).isEqualTo("order # timed out");
+        assertThat(operator.json("dead list " + dead, "--reason", masked).findValues("body"))
+                .hasSize(2);
+        assertThat(listed(dead, "--where reason.startsWith('no')")).hasSize(1);
+        operator.json("dead redrive " + dead, "--reason", masked);
+        eventually(() -> assertThat(queues.bodies(dead)).containsExactly("no address"));
     }
 
     @Test

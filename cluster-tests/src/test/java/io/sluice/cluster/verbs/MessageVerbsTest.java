@@ -34,6 +34,23 @@ final class MessageVerbsTest {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    void aPublishWithAKeyHappensOnce() {
+        operator.run("topic create verbs-keyed -a IdempotencyWindow=3600");
+        String publish = "topic publish verbs-keyed --key k --key-window 2h -a n=Binary:AP8= ";
+
+        JsonNode first = operator.json(publish + "paid");
+        JsonNode again = operator.json(publish + "paid");
+
+        assertThat(again.path("message_id")).isEqualTo(first.path("message_id"));
+        assertThat(List.of(first, again))
+                .map(one -> one.path("replayed").asBoolean())
+                .containsExactly(false, true);
+        assertThat(operator.execute(publish + "other").exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(operator.execute(publish + "two bodies").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void takesAMessageThroughItsLife() {
         operator.run("queue create verbs-life -a VisibilityTimeout=600");
 

@@ -1,6 +1,8 @@
 package io.sluice.client.cli.queue;
 
-import io.sluice.client.VisibilityChange;
+import com.google.common.primitives.Ints;
+import io.sluice.api.v1.ChangeMessageVisibilityRequest;
+import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Spans;
@@ -38,17 +40,34 @@ public final class ReleaseCommand implements Callable<Integer> {
             names = "--after",
             paramLabel = "SPAN",
             defaultValue = "0s",
-            description = "Delay until they are visible again (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Delay until they are visible again, whatever the queue's RetryPolicy (default: ${DEFAULT-VALUE}).")
     private String after;
+
+    @Option(
+            names = "--reject",
+            description = "Makes them dead letters at once. In a queue without a dead-letter queue, they return after"
+                    + " the delay of its RetryPolicy, or else of --after.")
+    private boolean reject;
 
     @Override
     public Integer call() {
         Duration hidden = Spans.parse(after);
         return cluster.run((client, out) -> {
             for (String receipt : receipts) {
-                client.queues().changeVisibility(queue.nameOrUrl(), new VisibilityChange(receipt, hidden, reason));
+                client.services()
+                        .call(
+                                QueueServiceGrpc.getChangeMessageVisibilityMethod(),
+                                ChangeMessageVisibilityRequest.newBuilder()
+                                        .setQueueUrl(queue.nameOrUrl())
+                                        .setReceiptHandle(receipt)
+                                        .setVisibilityTimeout(Ints.saturatedCast(hidden.toSeconds()))
+                                        .setReason(reason)
+                                        .setReject(reject)
+                                        .build());
             }
-            out.print(() -> Fields.of("queue", queue.name(), "released", receipts.size()), () -> "released");
+            String done = reject ? "rejected" : "released";
+            out.print(() -> Fields.of("queue", queue.name(), done, receipts.size()), () -> done);
         });
     }
 }

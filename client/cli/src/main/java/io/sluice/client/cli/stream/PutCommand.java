@@ -3,8 +3,12 @@ package io.sluice.client.cli.stream;
 import io.sluice.client.OutgoingRecord;
 import io.sluice.client.RecordId;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.cli.saved.SavedLines;
+import io.sluice.client.cli.saved.SavedStreamRecord;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.InputBatches;
 import io.sluice.client.cli.support.Output;
@@ -50,8 +54,18 @@ final class PutCommand implements Callable<Integer> {
     @Option(names = "--base64", description = "The input is binary data in base64.")
     private boolean base64;
 
+    @Option(
+            names = "--records",
+            description = "The input is what 'stream get -o json' writes; each record keeps its key and its data.")
+    private boolean saved;
+
+    private long read;
+
     @Override
     public Integer call() throws IOException {
+        if (saved && (key != null || base64)) {
+            throw new IllegalArgumentException("--records excludes --key and --base64");
+        }
         return cluster.run((client, out) -> {
             long count = new InputBatches(BATCH_MAX, BATCH_BYTES_MAX, batch -> put(client, out, batch))
                     .sendAll(texts, cluster.err());
@@ -69,6 +83,19 @@ final class PutCommand implements Callable<Integer> {
     }
 
     private OutgoingRecord toRecord(String text) {
+        read++;
+        if (saved) {
+            try {
+                return SavedStreamRecord.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new CommandFailure(ExitCode.ERROR, "record " + read + " of the input: " + e.getMessage());
+            }
+        }
+        if (read == 1 && SavedLines.isStreamRecord(text)) {
+            cluster.err()
+                    .println("sluice: this looks like saved records, and each is put with all its JSON as the data;"
+                            + " to get them back as they were, add --records");
+        }
         String partitionKey = key == null ? UUID.randomUUID().toString() : key;
         return base64
                 ? OutgoingRecord.of(partitionKey, Base64.getDecoder().decode(text.replaceAll("\\s", "")))

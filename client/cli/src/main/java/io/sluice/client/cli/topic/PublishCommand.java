@@ -1,5 +1,11 @@
 package io.sluice.client.cli.topic;
 
+import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
+import io.sluice.api.v1.MessageAttributeValue;
+import io.sluice.api.v1.PublishRequest;
+import io.sluice.api.v1.PublishResponse;
+import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.BatchResult;
 import io.sluice.client.MessageAttribute;
 import io.sluice.client.PublishedMessage;
@@ -11,12 +17,14 @@ import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.InputBatches;
 import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.Spans;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,13 +69,38 @@ final class PublishCommand implements Callable<Integer> {
             description = "The deduplication ID of a single message for a FIFO topic.")
     private String deduplicationId = "";
 
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Idempotency key of a single message: a repeated publish gets the first answer and delivers"
+                    + " nothing; the same key with other content is rejected.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--key-window",
+            paramLabel = "SPAN",
+            description = "How long the key is remembered, such as 1d, at most 7d (default: the topic's"
+                    + " IdempotencyWindow, which is one day unless set).")
+    private @Nullable String keyWindow;
+
     @Override
     public Integer call() throws IOException {
         if (!deduplicationId.isEmpty() && texts.size() != 1) {
             throw new IllegalArgumentException("--dedup-id requires exactly one message");
         }
+        if (key != null && (key.isEmpty() || texts.size() != 1)) {
+            throw new IllegalArgumentException("--key requires a key, and exactly one message");
+        }
+        if (keyWindow != null && key == null) {
+            throw new IllegalArgumentException("--key-window requires --key");
+        }
         Map<String, MessageAttribute> parsed = new TreeMap<>();
         attributes.forEach((name, value) -> parsed.put(name, AttributeText.parse(value)));
+        if (key != null) {
+            PublishRequest request = keyed(key, BodyText.message(texts.getFirst()), parsed);
+            return cluster.run(
+                    (client, out) -> show(client.services().call(TopicServiceGrpc.getPublishMethod(), request), out));
+        }
         return cluster.run((client, out) -> {
             long count = new InputBatches(BATCH_MAX, BATCH_BYTES_MAX, bodies -> publish(client, out, bodies, parsed))
                     .sendAll(texts, cluster.err());
@@ -88,5 +121,42 @@ final class PublishCommand implements Callable<Integer> {
                     () -> "");
         }
         result.requireSuccess();
+    }
+
+    private PublishRequest keyed(String idempotencyKey, String body, Map<String, MessageAttribute> parsed) {
+        PublishRequest.Builder request = PublishRequest.newBuilder()
+                .setTopicArn(topic)
+                .setMessage(body)
+                .setMessageGroupId(group)
+                .setMessageDeduplicationId(deduplicationId)
+                .setIdempotencyKey(idempotencyKey);
+        if (!subject.isEmpty()) {
+            request.setSubject(subject);
+        }
+        if (keyWindow != null) {
+            request.setIdempotencyWindowSeconds(
+                    Ints.saturatedCast(Spans.parse(keyWindow).toSeconds()));
+        }
+        parsed.forEach((name, attribute) -> request.putMessageAttributes(name, value(attribute)));
+        return request.build();
+    }
+
+    private static MessageAttributeValue value(MessageAttribute attribute) {
+        MessageAttributeValue.Builder value = MessageAttributeValue.newBuilder().setDataType(attribute.type());
+        return switch (attribute) {
+            case MessageAttribute.Text text ->
+                value.setStringValue(text.value()).build();
+            case MessageAttribute.Binary binary ->
+                value.setBinaryValue(ByteString.copyFrom(binary.value())).build();
+        };
+    }
+
+    private static void show(PublishResponse response, Output out) {
+        out.print(
+                () -> Fields.of(
+                        "message_id", response.getMessageId(),
+                        "sequence_number", response.getSequenceNumber(),
+                        "replayed", response.getReplayed()),
+                () -> response.getReplayed() ? "already published" : "1 published");
     }
 }
