@@ -32,7 +32,7 @@ export async function createShop() {
       queueUrl,
       receiptHandle,
       visibilityTimeout: 0,
-      reason: body.includes('XXX') ? 'unknown currency' : 'payment timed out',
+      reason: body.includes('XXX') ? 'unknown currency' : `payment ${JSON.parse(body).order} timed out`,
     });
   }
   await call('Queue/ReceiveMessage', { queueUrl, maxNumberOfMessages: 10 });

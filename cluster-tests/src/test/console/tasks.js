@@ -26,7 +26,11 @@ async function findAndRedriveAPoisonMessage() {
   // The list of the busiest can be drawn first, and its link leads to another tab.
   await row('Dead letters').getByRole('link', { name: 'orders-dead' }).waitFor();
   await follow('orders-dead');
-  await sees('payment timed out');
+  await follow('payment # timed out');
+  await row(/4107/).waitFor();
+  assert.equal(await row(/XXX/).count(), 0);
+  await follow('Dead letters');
+  await sees('# stands for');
   await check('dead-letters');
   await follow('unknown currency');
   await follow('XXX');
@@ -44,10 +48,56 @@ async function findAndRedriveAPoisonMessage() {
   assert.match(messages[0].body, /XXX/);
 
   await sees('completed');
-  await act('Redrive', { within: row('payment timed out'), values: {}, effect: '7 messages will go back' });
+  await act('Redrive', { within: row('payment # timed out'), values: {}, effect: '7 messages will go back' });
   await sees('holds no dead letters');
   await act('Undo', { within: row(/7\s*Undo/), effect: 'Up to 7 messages', result: 'of 7 messages returned' });
   await row(/7\s*Redrive/).waitFor();
+}
+
+async function moveAndDeleteWhatASearchFinds() {
+  const queueUrl = 'mixed';
+  const dialog = page.getByRole('dialog');
+  const send = (messageBody) => call('Queue/SendMessage', { queueUrl, messageBody });
+  const browse = async (name) => (await call('Queue/BrowseMessages', { queueUrl: name })).messages;
+  const bodies = async (name) => (await browse(name)).map(({ body }) => body).toSorted();
+  const search = async (expression) => {
+    await open(`queues/mixed/messages?mode=cel&search=${encodeURIComponent(expression)}`);
+    await page.getByRole('button', { name: 'Delete found' }).waitFor();
+  };
+  for (const queueName of [queueUrl, 'aside']) await call('Queue/CreateQueue', { queueName });
+  for (const body of ['{"customer":3}', '{"customer":3}', 'no JSON']) await send(body);
+  const { messageId } = await send('{"customer":4}');
+
+  await search('json.customer == 4');
+  await act('Move found', { values: { target: 'aside' }, effect: '1 message will move', result: '1 message moved' });
+  await open('queues/aside/messages');
+  await follow('customer');
+  await sees(`First id${messageId}`);
+  await open('queues/mixed/messages');
+  await act('Undo', { within: row('moved to aside'), effect: 'Up to 1 message', result: '1 of 1 message returned' });
+
+  // A message arrives after the preview, and the first response is lost.
+  await search('json.customer == 3');
+  await press('Delete found');
+  await sees(/2 messages will be deleted.*fails on 1 message/);
+  await check('delete-found');
+  await send('{"customer":3,"late":true}');
+  await page.route('**/DiscardMessages', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await press('Delete found', dialog);
+  await sees('may or may not have happened');
+  await press('Delete found', dialog);
+  await sees('2 messages deleted');
+  await press('Close', dialog);
+  await row(/completed.*json.customer == 3.*deleted/).waitFor();
+  assert.equal(await row('deleted').count(), 1);
+  assert.equal(await row('deleted').getByRole('button').count(), 0);
+  assert.deepEqual(await bodies(queueUrl), ['no JSON', '{"customer":3,"late":true}', '{"customer":4}']);
+  await check('tasks');
+
+  await follow('Settings');
+  await act('Change', { within: row('RetryPolicy'), values: { value: '{"minSeconds": 5, "maxSeconds": 900}' } });
+  await row(/RetryPolicy.*"minSeconds":5,/).waitFor();
+  for (const name of [queueUrl, 'aside']) await call('Queue/DeleteQueue', { queueUrl: name });
 }
 
 async function findWhySubscriptionsAreSilent() {
@@ -315,6 +365,7 @@ let trading = true;
 const traded = trade(() => trading);
 await follow('Home');
 await findAndRedriveAPoisonMessage();
+await moveAndDeleteWhatASearchFinds();
 await findWhySubscriptionsAreSilent();
 await splitAHotShardAndResetAGroup();
 await createChangeAndDeleteEachKind();

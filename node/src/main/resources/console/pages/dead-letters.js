@@ -1,9 +1,9 @@
-// The dead letters in a queue by their reason, and the redrives that send them back.
+// The dead letters in a queue by their reason, and the tasks that move or delete its messages.
 import { call, summary } from '../api.js';
 import { count, nameOf, some, sum } from '../format.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
-import { badge, buttons, card, hint, link, loaded, notice, resourceLink, table, time } from '../parts.js';
+import { badge, buttons, card, clipped, hint, link, loaded, notice, resourceLink, table, time } from '../parts.js';
 import { href } from '../route.js';
 
 const SCANS_MAX = 20;
@@ -11,6 +11,7 @@ const REDRIVE_WAIT_MILLIS = 4000;
 /** Longer, because an undo's result is not listed on this page. */
 const UNDO_WAIT_MILLIS = 20_000;
 const POLL_MILLIS = 250;
+const TASKS = 'Redrives, moves and deletions';
 
 /** @param {import('../parts.js').TabProps} props */
 export function DeadLetters({ name: queueUrl, resource }) {
@@ -35,33 +36,48 @@ export function DeadLetters({ name: queueUrl, resource }) {
           },
           hint('This queue holds no dead letters.'),
         ),
+        groups.some((group) => group.reason.includes('#')) && hint('# stands for any number or id.'),
       ]),
     ),
-    card(
-      'Redrives',
-      loaded(moves, (results) =>
-        table(
-          results,
-          {
-            Started: (move) => time(move.startedTimestamp),
-            State: (move) => [
-              badge(
-                move.status === 'FAILED' ? 'bad' : move.status === 'COMPLETED' ? 'good' : 'warn',
-                move.status.toLowerCase(),
-              ),
-              ' ',
-              move.failureReason,
-            ],
-            To: (move) => move.targetQueues.join(', ') || nameOf(move.destinationArn),
-            '#Moved': (move) => count(move.approximateNumberOfMessagesMoved),
-            Actions: (move) => buttons(move.status === 'RUNNING' ? stop(move) : move.redriveHandle && undo(move)),
-          },
-          hint('None so far.'),
-        ),
-      ),
-    ),
+    card(TASKS, loaded(moves, taskTable)),
   ];
 }
+
+/**
+ * The tasks of a queue, if it has any.
+ * @param {{arn: string}} props
+ */
+export function Tasks({ arn }) {
+  const { data } = useLoad(() => listMoves(arn), [arn]);
+  return Boolean(data?.length) && card(TASKS, taskTable(data ?? []));
+}
+
+/** @param {Api.ListMessageMoveTasksResultEntry[]} moves */
+const taskTable = (moves) =>
+  table(
+    moves,
+    {
+      Started: (move) => time(move.startedTimestamp),
+      State: (move) => [
+        badge(
+          move.status === 'FAILED' ? 'bad' : move.status === 'COMPLETED' ? 'good' : 'warn',
+          move.status.toLowerCase(),
+        ),
+        ' ',
+        move.failureReason,
+        Number(move.leftBehind) > 0 && hint(`${some(move.leftBehind, 'message')} left in flight or delayed`),
+      ],
+      Where: (move) => clipped(move.expression),
+      Effect: (move) =>
+        move.discards
+          ? 'deleted'
+          : `moved to ${move.targetQueues.join(', ') || nameOf(move.destinationArn) || 'their sources'}`,
+      '#Messages': (move) => count(move.approximateNumberOfMessagesMoved),
+      Actions: (move) =>
+        buttons(move.status === 'RUNNING' ? stop(move) : move.redriveHandle && !move.discards && undo(move)),
+    },
+    hint('None so far.'),
+  );
 
 /** @param {string} sourceArn */
 const listMoves = async (sourceArn) =>
@@ -98,10 +114,11 @@ export async function redriveResult(queue, handle) {
 }
 
 /** @param {Api.ListMessageMoveTasksResultEntry} move */
-const stop = ({ taskHandle }) =>
+const stop = ({ taskHandle, discards }) =>
   action('Stop', {
-    title: 'Stop the redrive',
-    effect: () => 'The messages that have moved stay where they are.',
+    title: discards ? 'Stop the deletion' : 'Stop the move',
+    effect: () =>
+      discards ? 'The messages that are deleted stay deleted.' : 'The messages that have moved stay where they are.',
     run: (_, { change }) =>
       change('Queue/CancelMessageMoveTask', { taskHandle }).then(
         (stopped) => `stopped after about ${some(stopped.approximateNumberOfMessagesMoved, 'message')}.`,
@@ -111,7 +128,7 @@ const stop = ({ taskHandle }) =>
 /** @param {Api.ListMessageMoveTasksResultEntry} move */
 const undo = ({ redriveHandle, targetQueues, approximateNumberOfMessagesMoved: redriven }) =>
   action('Undo', {
-    title: 'Undo the redrive',
+    title: 'Undo the move',
     showsResult: true,
     effect: () => `Up to ${some(redriven, 'message')} will return here: those that nobody has received yet.`,
     run: async (_, { change }) => {
@@ -128,12 +145,12 @@ const undo = ({ redriveHandle, targetQueues, approximateNumberOfMessagesMoved: r
   });
 
 /**
- * Waits for the end of redrives. Gives nothing if they cannot be read: they have started, so the action must not fail.
+ * Waits for the end of tasks. Gives nothing if they cannot be read: they have started, so the action must not fail.
  * @param {string[]} queues those that they take messages from
  * @param {string[]} handles
  * @param {number} waitMillis
  */
-async function follow(queues, handles, waitMillis) {
+export async function follow(queues, handles, waitMillis) {
   const deadline = Date.now() + waitMillis;
   const movesOf = async (/** @type {string} */ name) => listMoves((await summary('queue', name)).arn);
   for (;;) {

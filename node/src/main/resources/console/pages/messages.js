@@ -6,6 +6,7 @@ import { useLoad } from '../load.js';
 import {
   badge,
   body,
+  buttons,
   card,
   clipped,
   columns,
@@ -22,7 +23,8 @@ import {
   time,
 } from '../parts.js';
 import { here } from '../route.js';
-import { redriveResult } from './dead-letters.js';
+import { chosenActions, endOf } from './chosen.js';
+import { Tasks, redriveResult } from './dead-letters.js';
 
 const PAGE = 25;
 const SCANS_MAX = 10;
@@ -37,7 +39,7 @@ const STATES = {
 };
 
 /** @param {import('../parts.js').TabProps} props */
-export function Messages({ name: queueUrl, query: { search, mode, state, reason, group, page, open } }) {
+export function Messages({ name: queueUrl, resource, query: { search, mode, state, reason, group, page, open } }) {
   const filter = {
     states: state ? [state] : [],
     messageGroupId: group,
@@ -45,10 +47,12 @@ export function Messages({ name: queueUrl, query: { search, mode, state, reason,
   };
   const expression = search && (mode ? search : `body.contains(${JSON.stringify(search)})`);
   const request = { queueUrl, filter, cursor: page, maxResults: PAGE, bodyBytesMax: 200 };
-  const found = useLoad(() => find(request, expression), [request, expression], false);
+  const selects = Boolean(search || reason || group);
+  const read = async () => ({ endCursor: selects ? await endOf(queueUrl) : '', ...(await find(request, expression)) });
+  const found = useLoad(read, [request, expression], false);
   if (open)
     return html`<${Message} queueUrl=${queueUrl} id=${open} read=${() => readWhole(open, request, expression)} />`;
-  return card('', [
+  const list = card('', [
     filters({
       search: {
         label: 'Search',
@@ -65,7 +69,10 @@ export function Messages({ name: queueUrl, query: { search, mode, state, reason,
         `Only ${reason ? `dead letters with the reason “${reason}”` : `the message group ${group}`}. `,
         link(here({ reason: '', group: '', page: '' }), 'Show all'),
       ),
-    loaded(found, ({ messages, more, cursor, atMillis }) => [
+    loaded(found, ({ messages, more, cursor, atMillis, endCursor }) => [
+      endCursor &&
+        messages.length > 0 &&
+        buttons(chosenActions(queueUrl, { expression: expression || 'true', filter, endCursor })),
       table(
         messages,
         {
@@ -87,6 +94,7 @@ export function Messages({ name: queueUrl, query: { search, mode, state, reason,
       pager(more && cursor),
     ]),
   ]);
+  return [list, html`<${Tasks} arn=${resource.arn} />`];
 }
 
 /**
@@ -174,12 +182,14 @@ function details(queueUrl, one) {
         [
           facts({
             Id: one.messageId,
+            'First id': one.firstMessageId,
             State: STATES[one.state],
             'Held by': one.holder,
             'Hidden until': Number(one.dueMillis) > 0 && time(one.dueMillis),
             Sent: time(one.sentMillis),
             Receives: count(one.receiveCount),
             'Message group': one.messageGroupId,
+            'Trace header': one.traceHeader,
             Size: bytes(one.bodySize),
           }),
           table(Object.entries(one.messageAttributes), {

@@ -28,6 +28,7 @@ const SETTINGS = {
   ExpiresAfter: 'Seconds without a consumer after which the queue is deleted; 0 for never',
   TraceRetentionPeriod: 'Seconds for which the trace of each message is kept',
   RedrivePolicy: 'Where messages go that fail too often',
+  RetryPolicy: 'How long a failed message waits, as {"minSeconds": 5, "maxSeconds": 900}',
   Policy: 'Who else may use the queue',
 };
 

@@ -23,6 +23,7 @@ const SETTINGS = {
   ArchivePolicy: 'Days to keep messages for replays, as {"MessageRetentionPeriod": 7}',
   DeliveryPolicy: 'How web hooks are retried',
   MaximumMessageSize: 'Bytes',
+  IdempotencyWindow: 'Seconds for which the idempotency key of a publish is remembered',
   SignatureVersion: '1 for SHA-1, 2 for SHA-256',
   Policy: 'Who else may use the topic',
 };
