@@ -143,13 +143,19 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
     }
 
     private ProcessBuilder command(String words) {
+        return command(List.of(), words.split(" "));
+    }
+
+    /** The command line as a process, with further options for its JVM. */
+    public ProcessBuilder command(List<String> jvmOptions, String... words) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-jar",
                 Objects.requireNonNull(System.getProperty("sluice.cli.jar"))));
-        command.addAll(List.of(words.split(" ")));
+        command.addAll(command.indexOf("-jar"), jvmOptions);
+        command.addAll(List.of(words));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_") || name.startsWith("AWS_"));
         builder.environment().putAll(aws);
