@@ -38,8 +38,9 @@ public sealed interface Output {
             }
             if (Stream.of(message.delay(), message.timeToLive())
                     .filter(Objects::nonNull)
-                    .anyMatch(time -> !time.equals(Duration.ofSeconds(Math.toIntExact(time.toSeconds()))))) {
-                throw new IllegalArgumentException("the times of an output are whole seconds");
+                    .anyMatch(time -> !time.equals(Duration.ofSeconds(time.toSeconds()))
+                            || time.abs().toSeconds() > Integer.MAX_VALUE)) {
+                throw new IllegalArgumentException("the times of an output are whole seconds that fit an int");
             }
         }
 
