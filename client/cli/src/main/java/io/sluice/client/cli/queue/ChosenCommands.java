@@ -143,6 +143,7 @@ abstract class ChosenCommands implements Callable<Integer> {
         });
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again without a terminal
     private void confirm(String question, String done) {
         if (yes) {
             return;
