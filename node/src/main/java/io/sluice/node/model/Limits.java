@@ -302,8 +302,8 @@ public final class Limits {
     /** Members of a consumer group. */
     public static final int GROUP_MEMBERS_MAX = 1_000;
 
-    /** Pipes of a cluster. So many idle ones take up to half a core of each node. */
-    public static final int PIPES_MAX = 2_000;
+    /** Pipes of a cluster. So many idle ones take up to a third of a core of each node. */
+    public static final int PIPES_MAX = 1_000;
 
     /** Those of a cluster before {@link Format#PIPE_AND_SHARD_QUOTAS}. */
     public static final int FORMER_PIPES_MAX = 200;
