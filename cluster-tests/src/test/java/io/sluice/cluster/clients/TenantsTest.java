@@ -7,6 +7,8 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.sluice.api.v1.AccountQuota;
+import io.sluice.api.v1.DeleteAndSendBatchRequest;
 import io.sluice.api.v1.DiscardMessagesRequest;
 import io.sluice.api.v1.ListSubscriptionsRequest;
 import io.sluice.api.v1.MessageSelection;
@@ -239,5 +241,41 @@ final class TenantsTest {
         return """
                 {"Version":"2012-10-17","Statement":[{"Effect":"%s","Principal":"*","Action":"%s","Resource":"%s"}]}
                 """.formatted(effect, action, resource);
+    }
+
+    @Test
+    void anOutputForAnAccountOverItsQuotaFailsAlone() {
+        String owner = "515151515151";
+        try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT);
+                SluiceClient over = AccessKeys.client(cluster, AccessKeys.create(cluster, owner, List.of("*")))) {
+            String full = over.queues()
+                    .createQueue("over-quota", Map.of("Policy", policy("Allow", "sqs:SendMessage", "*")), Map.of());
+            over.queues().send(full, OutgoingMessage.of("x".repeat(2_000)));
+            root.accounts()
+                    .setQuota(owner, AccountQuota.newBuilder().setBytes(1_000).build());
+            Awaitility.await()
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .untilAsserted(() -> assertThatThrownBy(() -> over.queues().send(full, OutgoingMessage.of("x")))
+                            .hasMessageContaining("quota"));
+            String input = first.queues().createQueue("quota-steps");
+            var batch = DeleteAndSendBatchRequest.newBuilder().setQueueUrl(input);
+            for (String target : List.of(full, first.queues().createQueue("quota-own"))) {
+                first.queues().send(input, OutgoingMessage.of("order"));
+                String receipt = first.queues()
+                        .receive(input, new ReceiveOptions(1, Duration.ZERO, null, List.of(), List.of()))
+                        .getFirst()
+                        .receipt();
+                batch.addEntriesBuilder()
+                        .setId(target.equals(full) ? "foreign" : "own")
+                        .setReceiptHandle(receipt)
+                        .addOutputs(Outputs.toQueue(target, "x"));
+            }
+
+            var response = first.services().call(QueueServiceGrpc.getDeleteAndSendBatchMethod(), batch.build());
+
+            assertThat(response.getFailedList()).singleElement().asString().contains("foreign", "reached its quota");
+            root.accounts().setQuota(owner, AccountQuota.getDefaultInstance());
+            over.queues().deleteQueue(full);
+        }
     }
 }

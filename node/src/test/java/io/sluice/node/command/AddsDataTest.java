@@ -20,6 +20,7 @@ class AddsDataTest {
             "CreateTable",
             "DefineTable",
             "Define",
+            "DeleteAndSend",
             "Deliver",
             "Enqueue",
             "SendDirect",

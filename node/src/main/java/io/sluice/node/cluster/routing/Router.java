@@ -12,6 +12,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.AccountState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,6 +77,11 @@ public interface Router {
     /** Those of the cluster; none until this node has had the catalog. */
     default Downtimes downtimes() {
         return origin().map(CatalogReply.Origin::downtimes).orElse(Downtimes.NONE);
+    }
+
+    /** The account that has a resource, from this node's own replica of the catalog, which may lag. */
+    default Optional<AccountState> ownerOf(ResourceId resource) {
+        return Optional.empty();
     }
 
     /** See {@link CatalogCache#idMasks}. */

@@ -25,6 +25,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.ReplicaSet;
+import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
 import java.time.Duration;
@@ -433,5 +434,10 @@ public final class TabletRouter implements Router {
             long millis = BACKOFF.millisAfter(++failures);
             var unused = timer.newTimeout(timeout -> tryOnce(), millis, TimeUnit.MILLISECONDS);
         }
+    }
+
+    @Override
+    public Optional<AccountState> ownerOf(ResourceId resource) {
+        return catalog.accounts().ownerOf(resource);
     }
 }

@@ -5,6 +5,8 @@ import com.google.common.cache.CacheBuilder;
 import io.sluice.api.v1.Output;
 import io.sluice.node.api.access.Action;
 import io.sluice.node.api.call.ApiCall;
+import io.sluice.node.api.call.ApiFailure;
+import io.sluice.node.api.call.ErrorShape;
 import io.sluice.node.api.call.Failures;
 import io.sluice.node.api.call.Validated;
 import io.sluice.node.api.resource.LocatedResource;
@@ -21,8 +23,11 @@ import io.sluice.node.edge.queue.message.MessageValidator;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.topic.settings.TopicRouting;
+import io.sluice.node.leader.quota.QuotaGuard;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.quota.AccountState;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -67,6 +72,7 @@ final class OutputTargets {
         ApiCall part = call.as(address.hasTopicArn() ? PUBLISH : SEND);
         return CompletableFuture.completedFuture(address)
                 .thenCompose(any -> locate(part, address))
+                .thenApply(this::withinQuota)
                 .thenCompose(found -> read(found, anew))
                 .thenApply(Validated::good)
                 .exceptionally(thrown -> {
@@ -82,6 +88,15 @@ final class OutputTargets {
         return address.hasTopicArn()
                 ? topics.locate(call, address.getTopicArn())
                 : queues.locate(call, address.getQueueUrl());
+    }
+
+    private LocatedResource withinQuota(LocatedResource target) {
+        Optional<AccountState> owner = parts.router().ownerOf(target.id()).filter(AccountState::isOverQuota);
+        if (owner.isPresent()) {
+            throw new ApiFailure(
+                    ErrorShape.OVER_LIMIT, QuotaGuard.refusal(owner.get()).detail());
+        }
+        return target;
     }
 
     /** The target as the sender has written it. */

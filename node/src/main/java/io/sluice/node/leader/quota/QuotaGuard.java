@@ -57,7 +57,9 @@ public final class QuotaGuard implements LocalTablets {
         if (!call.command().addsData() && !tablet.equals(TabletId.CATALOG)) {
             return leader.execute(tablet, call);
         }
-        CompletableFuture<Reply> reply = ownerOverQuota(call.command())
+        CompletableFuture<Reply> reply = writtenResource(call.command())
+                .flatMap(owners)
+                .filter(AccountState::isOverQuota)
                 .filter(owner -> leader.leads(tablet) && !tablets.answered(tablet, call.requestId()))
                 .map(owner -> refuseUnlessApplied(tablet, call, owner))
                 .orElseGet(() -> leader.execute(tablet, call));
@@ -81,17 +83,6 @@ public final class QuotaGuard implements LocalTablets {
                 : reply;
     }
 
-    private Optional<AccountState> ownerOverQuota(Command command) {
-        return command instanceof QueueCommand.DeleteAndSend delete
-                ? delete.outputs()
-                        .map(output -> output.target().resource())
-                        .distinct()
-                        .flatMap(target -> owners.apply(target).stream())
-                        .filter(AccountState::isOverQuota)
-                        .findFirst()
-                : writtenResource(command).flatMap(owners).filter(AccountState::isOverQuota);
-    }
-
     /** The resource that a user's command adds bytes to. What the cluster has acknowledged already may move on. */
     private static Optional<ResourceId> writtenResource(Command command) {
         if (command instanceof QueueCommand.Send send && !send.ignoresLimits()) {
@@ -110,7 +101,8 @@ public final class QuotaGuard implements LocalTablets {
         return Optional.empty();
     }
 
-    private static Reply refusal(AccountState owner) {
+    /** Outputs are refused with this before they reach the leader, each without the others of its command. */
+    public static Reply.Rejected refusal(AccountState owner) {
         return new Reply.Rejected(
                 RejectionCode.BYTES_QUOTA_REACHED,
                 "Account " + owner.id() + " has reached its quota of "
