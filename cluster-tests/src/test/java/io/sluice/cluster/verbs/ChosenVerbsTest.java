@@ -150,7 +150,7 @@ final class ChosenVerbsTest {
                 {"body":"same","group":"g"}
                 """;
 
-        Files.writeString(file, exported + rest.formatted("AWS.reserved"));
+        Files.writeString(file, exported + rest.formatted("no name"));
         Operator.Ended stopped = operator.execute("msg import " + queue, file.toString());
         assertThat(stopped.err()).contains("line 3: ", "2 sent");
         assertThat(stopped.exitCode()).isEqualTo(ExitCode.ERROR);

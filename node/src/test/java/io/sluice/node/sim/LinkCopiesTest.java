@@ -6,6 +6,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.ReceiveMessageRequest;
+import io.sluice.api.v1.SendMessageBatchRequest;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.node.model.Format;
@@ -150,11 +151,19 @@ final class LinkCopiesTest {
         assertThat(cluster.stored("to")).hasSize(1);
     }
 
-    /** Such a queue stores the attribute, as all did in earlier releases. */
+    /** Earlier releases stored the attribute with every message. A copy still keeps it in such a queue. */
     @Test
     void aKeyThatIsStoredWithAMessageIsNotReturned() {
         cluster.createQueue("plain", 0);
-        send(message("plain", "payment").putMessageAttributes(KEY, text("invoice-7")));
+        SendMessageBatchRequest.Builder batch =
+                SendMessageBatchRequest.newBuilder().setQueueUrl("plain");
+        batch.addEntriesBuilder()
+                .setId("copy")
+                .setMessageBody("payment")
+                .setIdempotencyKey("id")
+                .putMessageAttributes(KEY, text("invoice-7"))
+                .putMessageSystemAttributes("sluice.copyKey", text("digest"));
+        cluster.call(QueueServiceGrpc.getSendMessageBatchMethod(), batch.build());
 
         Message received = receive("plain");
 

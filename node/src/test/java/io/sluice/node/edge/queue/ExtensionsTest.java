@@ -246,4 +246,21 @@ final class ExtensionsTest {
                 .map(one -> (ScheduleCommand.Schedule) one.command())
                 .toList();
     }
+
+    @Test
+    void aCopyKeepsAttributesThatOnlyATopicOrAnExtensionAllows() {
+        SendMessageBatchRequest.Builder batch =
+                SendMessageBatchRequest.newBuilder().setQueueUrl("plain");
+        var copy = batch.addEntriesBuilder()
+                .setId("e")
+                .setMessageBody("m")
+                .setIdempotencyKey("id")
+                .putMessageAttributes("AWS.SNS.SMS.SenderID", QueueApi.string("shop"))
+                .putMessageAttributes("sluice.priority", QueueApi.string("9"))
+                .putMessageSystemAttributes("sluice.copyKey", QueueApi.string("digest"));
+        IntStream.range(0, 9).forEach(number -> copy.putMessageAttributes("a" + number, QueueApi.string("v")));
+
+        assertThat(api.queues.sendMessageBatch(batch.build()).getFailedList()).isEmpty();
+        assertThat(sent()).hasSize(1);
+    }
 }

@@ -226,7 +226,10 @@ public final class MessageValidator {
         }
         return error != null
                 ? Validated.bad(error)
-                : UserAttributes.check(given.attributes(), ExtensionAttributes.counted(given.attributes()))
+                : UserAttributes.check(
+                                given.attributes(),
+                                ExtensionAttributes.counted(given.attributes()),
+                                given.terms().linkCopy())
                         .then(attributes -> seal(message, attributes, dueMillis));
     }
 
@@ -235,7 +238,12 @@ public final class MessageValidator {
         if (error != null) {
             return Validated.bad(error);
         }
-        return UserAttributes.check(given.attributes())
+        // The original of a copy may come from a queue with extensions.
+        boolean copy = given.terms().linkCopy();
+        int counted = copy
+                ? ExtensionAttributes.counted(given.attributes())
+                : given.attributes().size();
+        return UserAttributes.check(given.attributes(), counted, copy)
                 .then(attributes -> seal(given, attributes, OptionalLong.empty()));
     }
 

@@ -29,14 +29,18 @@ final class UserAttributes {
 
     /** Returns the validated attributes, sorted by name. */
     static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given) {
-        return check(given, given.size());
+        return check(given, given.size(), false);
     }
 
-    /** @param counted how many of them count towards the limit */
-    static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given, int counted) {
+    /**
+     * @param counted how many of them count towards the limit
+     * @param copy whether it keeps those of its original, which a topic may have let have a reserved name
+     */
+    static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given, int counted, boolean copy) {
         if (given.isEmpty()) {
             return Validated.good(List.of());
         }
+
         if (counted > ATTRIBUTES_MAX) {
             return Validated.bad(QueueErrors.invalid("Number of message attributes [" + counted
                     + "] exceeds the allowed maximum [" + ATTRIBUTES_MAX + "]."));
@@ -45,7 +49,7 @@ final class UserAttributes {
         for (Map.Entry<String, MessageAttributeValue> entry : given.entrySet()) {
             String name = entry.getKey();
             MessageAttributeValue value = entry.getValue();
-            ApiError error = problem(name, value);
+            ApiError error = problem(name, value, copy);
             if (error != null) {
                 return Validated.bad(error);
             }
@@ -57,15 +61,15 @@ final class UserAttributes {
         return Validated.good(checked);
     }
 
-    private static @Nullable ApiError problem(String name, MessageAttributeValue value) {
-        ApiError error = name(name);
+    private static @Nullable ApiError problem(String name, MessageAttributeValue value, boolean copy) {
+        ApiError error = name(name, copy);
         if (error == null) {
             error = type(name, value.getDataType());
         }
         return error == null ? value(name, value) : error;
     }
 
-    private static @Nullable ApiError name(String name) {
+    private static @Nullable ApiError name(String name, boolean copy) {
         if (name.isEmpty()) {
             return QueueErrors.invalid("The request must contain non-empty message (user) attribute names.");
         }
@@ -79,7 +83,9 @@ final class UserAttributes {
             }
         }
         String lower = name.toLowerCase(Locale.ROOT);
-        if (lower.startsWith("aws.") || lower.startsWith("amazon.") || name.startsWith(".") || name.endsWith(".")) {
+        if ((!copy && (lower.startsWith("aws.") || lower.startsWith("amazon.")))
+                || name.startsWith(".")
+                || name.endsWith(".")) {
             return QueueErrors.invalid("You can't use message attribute names beginning with 'AWS.' or 'Amazon.'."
                     + " These strings are reserved for internal use. Additionally, they cannot start or end with"
                     + " '.'.");
