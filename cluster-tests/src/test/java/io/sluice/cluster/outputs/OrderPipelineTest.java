@@ -188,7 +188,7 @@ final class OrderPipelineTest {
         }
     }
 
-    /** A repeat may still be on its way when enough orders have arrived, so every queue before the last must be empty. */
+    /** A repeat may still be on its way when all orders have arrived, so every earlier queue must be empty. */
     private boolean isIdle() {
         Endpoint node = cluster.endpoints().getFirst();
         return Topics.depth(client, "shipped") >= ORDERS

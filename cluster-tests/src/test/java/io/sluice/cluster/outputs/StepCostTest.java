@@ -53,7 +53,7 @@ final class StepCostTest {
         for (int turn = 0; turn < TURNS; turn++) {
             for (String target : List.of("near", "far")) {
                 System.out.printf(
-                        "turn %d, to a queue %s: %d us of CPU for a message with a send and a delete, %d us in one step%n",
+                        "turn %d, to a queue %s: %d us of CPU with a send and a delete, %d us in one step%n",
                         turn,
                         target.equals("near") ? "of the same tablet" : "of another tablet",
                         micros(target, this::sendAndDelete),

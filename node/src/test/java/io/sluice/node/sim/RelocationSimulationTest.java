@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("seeded")
 final class RelocationSimulationTest {
     private static final int SEEDS = 40;
-    private static final int SEEDS_MAX = 60;
+    private static final int SEEDS_MAX = 300;
 
     @Test
     void everySeedKeepsOneQueueWithAllItsMessages() {

@@ -92,7 +92,7 @@ public final class Outbox {
                     }
                     messages.add(row.message());
                     weight[0] += row.message() instanceof OutboxMessage.OfOutput ? 1 : OUTPUTS_PER_MESSAGE;
-                    return weight[0] < query.messagesMax() * OUTPUTS_PER_MESSAGE;
+                    return weight[0] < (long) query.messagesMax() * OUTPUTS_PER_MESSAGE;
                 });
         return new TabletReply.OutboxBatch(channel.first(), messages);
     }

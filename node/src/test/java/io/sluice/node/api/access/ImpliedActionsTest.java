@@ -2,6 +2,7 @@ package io.sluice.node.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
 import com.google.common.reflect.ClassPath;
 import io.grpc.ServiceDescriptor;
 import io.sluice.node.edge.wire.shape.Models;
@@ -21,6 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each method that AWS lacks must be known to read or write data, or known not to. */
 final class ImpliedActionsTest {
+    /** They are authorized as AWS's actions: DeleteMessage, and SendMessage or Publish for each output. */
+    private static final Set<String> AS_AWS_ACTIONS = Set.of("DeleteAndSend", "DeleteAndSendBatch");
+
     private static final Set<String> WITHOUT_DATA = Set.of(
             "ListSchedules",
             "TraceMessage",
@@ -100,7 +104,7 @@ final class ImpliedActionsTest {
                         .forEach(others::add);
             }
         }
-        assertThat(others).containsExactlyInAnyOrderElementsOf(WITHOUT_DATA);
+        assertThat(others).containsExactlyInAnyOrderElementsOf(Sets.union(WITHOUT_DATA, AS_AWS_ACTIONS));
     }
 
     @ParameterizedTest

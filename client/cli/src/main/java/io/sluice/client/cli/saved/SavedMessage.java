@@ -206,7 +206,7 @@ public record SavedMessage(
                 Optional.empty());
     }
 
-    /** Covers its source and its content, but not its delay and lifetime. Queues remember it, so it must never change. */
+    /** Covers its source and content, but not its delay and lifetime. Queues remember it, so it must not change. */
     HashCode digest() {
         Hasher hasher = Hashing.sha256().newHasher().putLong(sentMillis).putInt(priority);
         Stream.of(source, body, group, deduplicationId, traceHeader)
