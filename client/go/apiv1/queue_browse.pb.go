@@ -89,7 +89,10 @@ type BrowseFilter struct {
 	// Only messages sent at most this long ago, in milliseconds.
 	MaxAgeMillis *int64 `protobuf:"varint,4,opt,name=max_age_millis,json=maxAgeMillis,proto3,oneof" json:"max_age_millis,omitempty"`
 	// Only these dead letters; the selection's expression is ignored.
-	DeadLetters   *DeadLetterSelection `protobuf:"bytes,90,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
+	DeadLetters *DeadLetterSelection `protobuf:"bytes,90,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
+	// Judges ages, `receives` and `reason` as they were at this time, the `at_millis` of an earlier response; 0 for the
+	// present. A former state is not known, so `states` and the variable `state` are then refused.
+	AsOfMillis    int64 `protobuf:"varint,91,opt,name=as_of_millis,json=asOfMillis,proto3" json:"as_of_millis,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -157,6 +160,13 @@ func (x *BrowseFilter) GetDeadLetters() *DeadLetterSelection {
 		return x.DeadLetters
 	}
 	return nil
+}
+
+func (x *BrowseFilter) GetAsOfMillis() int64 {
+	if x != nil {
+		return x.AsOfMillis
+	}
+	return 0
 }
 
 // Requests a page of messages without receiving them.
@@ -878,13 +888,15 @@ var File_sluice_api_v1_queue_browse_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\n" +
-	" sluice/api/v1/queue_browse.proto\x12\rsluice.api.v1\x1a sluice/api/v1/queue_deaths.proto\"\xb0\x02\n" +
+	" sluice/api/v1/queue_browse.proto\x12\rsluice.api.v1\x1a sluice/api/v1/queue_deaths.proto\"\xd2\x02\n" +
 	"\fBrowseFilter\x123\n" +
 	"\x06states\x18\x01 \x03(\x0e2\x1b.sluice.api.v1.MessageStateR\x06states\x12(\n" +
 	"\x10message_group_id\x18\x02 \x01(\tR\x0emessageGroupId\x12)\n" +
 	"\x0emin_age_millis\x18\x03 \x01(\x03H\x00R\fminAgeMillis\x88\x01\x01\x12)\n" +
 	"\x0emax_age_millis\x18\x04 \x01(\x03H\x01R\fmaxAgeMillis\x88\x01\x01\x12E\n" +
-	"\fdead_letters\x18Z \x01(\v2\".sluice.api.v1.DeadLetterSelectionR\vdeadLettersB\x11\n" +
+	"\fdead_letters\x18Z \x01(\v2\".sluice.api.v1.DeadLetterSelectionR\vdeadLetters\x12 \n" +
+	"\fas_of_millis\x18[ \x01(\x03R\n" +
+	"asOfMillisB\x11\n" +
 	"\x0f_min_age_millisB\x11\n" +
 	"\x0f_max_age_millis\"\xbc\x02\n" +
 	"\x15BrowseMessagesRequest\x12\x1b\n" +

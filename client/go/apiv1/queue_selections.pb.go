@@ -25,7 +25,8 @@ type MessageSelection struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Required; see SearchMessagesRequest.expression. `true` selects all.
 	Expression string `protobuf:"bytes,1,opt,name=expression,proto3" json:"expression,omitempty"`
-	// Which messages to evaluate the expression on.
+	// Which messages to evaluate the expression on. To take only what a search has counted, give both the same
+	// `as_of_millis`. Without one, messages are judged as of the start of the task. A task cannot select by state.
 	Filter *BrowseFilter `protobuf:"bytes,2,opt,name=filter,proto3" json:"filter,omitempty"`
 	// See BrowseMessagesRequest.end_cursor. Messages that arrive after the task has started are never taken.
 	EndCursor     string `protobuf:"bytes,3,opt,name=end_cursor,json=endCursor,proto3" json:"end_cursor,omitempty"`

@@ -10,13 +10,14 @@ const SCANS_MAX = 50;
 const WAIT_MILLIS = 4000;
 
 /**
- * The position after a queue's newest message.
+ * The position after a queue's newest message, and the time of that.
  * @param {string} queueUrl
  */
-export const endOf = async (queueUrl) => (await call('Queue/BrowseMessages', { queueUrl, newest: 0 })).cursor;
+export const endOf = (queueUrl) => call('Queue/BrowseMessages', { queueUrl, newest: 0 });
 
 /**
- * The preview and the task use one end cursor, so neither takes a message that came after the search.
+ * The preview and the task use one end cursor and one time, so neither takes a message that came, or came to match,
+ * after the search.
  * @param {string} queueUrl
  * @param {Api.Given<Api.MessageSelection>} selection
  */

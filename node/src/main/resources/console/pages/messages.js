@@ -48,7 +48,7 @@ export function Messages({ name: queueUrl, resource, query: { search, mode, stat
   const expression = search && (mode ? search : `body.contains(${JSON.stringify(search)})`);
   const request = { queueUrl, filter, cursor: page, maxResults: PAGE, bodyBytesMax: 200 };
   const selects = Boolean(search || reason || group);
-  const read = async () => ({ endCursor: selects ? await endOf(queueUrl) : '', ...(await find(request, expression)) });
+  const read = async () => ({ end: selects ? await endOf(queueUrl) : undefined, ...(await find(request, expression)) });
   const found = useLoad(read, [request, expression], false);
   if (open)
     return html`<${Message} queueUrl=${queueUrl} id=${open} read=${() => readWhole(open, request, expression)} />`;
@@ -69,10 +69,18 @@ export function Messages({ name: queueUrl, resource, query: { search, mode, stat
         `Only ${reason ? `dead letters with the reason “${reason}”` : `the message group ${group}`}. `,
         link(here({ reason: '', group: '', page: '' }), 'Show all'),
       ),
-    loaded(found, ({ messages, more, cursor, atMillis, endCursor }) => [
-      endCursor &&
+    loaded(found, ({ messages, more, cursor, atMillis, end }) => [
+      end &&
         messages.length > 0 &&
-        buttons(chosenActions(queueUrl, { expression: expression || 'true', filter, endCursor })),
+        (state
+          ? hint('To move or delete what is found, search in all states: a state changes by itself.')
+          : buttons(
+              chosenActions(queueUrl, {
+                expression: expression || 'true',
+                filter: { ...filter, asOfMillis: end.atMillis },
+                endCursor: end.cursor,
+              }),
+            )),
       table(
         messages,
         {

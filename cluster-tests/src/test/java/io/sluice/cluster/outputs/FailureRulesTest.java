@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.api.v1.ChangeMessageVisibilityRequest;
 import io.sluice.api.v1.CreateQueueRequest;
+import io.sluice.api.v1.DiscardMessagesRequest;
 import io.sluice.api.v1.Message;
+import io.sluice.api.v1.SearchMessagesRequest;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
@@ -108,5 +110,37 @@ final class FailureRulesTest {
                         .setReject(true)
                         .setReason("no address in order 17")
                         .build());
+    }
+
+    @Test
+    void aDeletionTakesNoMessageThatFailedAfterTheCount() throws Exception {
+        String url = cluster.createQueue("failed-later", Map.of());
+        Requests.send(node, url, "poison");
+        Requests.hide(node, url, Requests.receiveNow(node, url).getFirst().getReceiptHandle(), 0);
+        Requests.send(node, url, "healthy");
+        var search = SearchMessagesRequest.newBuilder()
+                .setQueueUrl(url)
+                .setExpression("receives >= 1")
+                .build();
+        var counted = node.queues().searchMessages(search);
+        // A receive in the same millisecond would count as earlier.
+        await().until(() -> node.queues().searchMessages(search).getAtMillis() > counted.getAtMillis());
+        Requests.receiveNow(node, url).forEach(message -> Requests.hide(node, url, message.getReceiptHandle(), 0));
+        assertThat(node.queues().searchMessages(search).getMessagesCount()).isEqualTo(2);
+
+        var discard = DiscardMessagesRequest.newBuilder().setQueueUrl(url);
+        discard.getSelectionBuilder()
+                .setExpression("state == 'visible'")
+                .getFilterBuilder()
+                .setAsOfMillis(counted.getAtMillis());
+        assertThat(Refusal.of(() -> node.queues().discardMessages(discard.build()))
+                        .text())
+                .contains("cannot select by state");
+        discard.getSelectionBuilder().setExpression(search.getExpression());
+        var unused = node.queues().discardMessages(discard.build());
+
+        await().atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> Requests.counters(node, url).getFirst() < 2);
+        assertThat(Requests.receiveNow(node, url)).extracting(Message::getBody).containsExactly("healthy");
     }
 }

@@ -5,6 +5,7 @@ import io.sluice.node.model.Residence;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import io.sluice.node.model.queue.browse.MoveEntry;
 import io.sluice.node.model.queue.browse.SelectiveMove;
 import io.sluice.node.model.queue.browse.SelectivePass;
@@ -37,8 +38,16 @@ final class MoveResults {
                         move.moved(),
                         move.toMove(),
                         move.failure().isEmpty() ? "" : ", " + move.failure(),
-                        move.selection().map(this::picking).orElse(""),
+                        move.selection()
+                                .map(selection -> picking(selection) + judged(selection.filter()))
+                                .orElse(""),
                         move.sources().isEmpty() ? "" : ", returns to " + move.sources());
+    }
+
+    private String judged(BrowseFilter filter) {
+        return filter.expression().isEmpty() || filter.asOfMillis() == 0
+                ? ""
+                : ", judged as of " + times.apply(filter.asOfMillis());
     }
 
     String picking(SelectiveMove selection) {

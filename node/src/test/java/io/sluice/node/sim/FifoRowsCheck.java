@@ -75,7 +75,8 @@ final class FifoRowsCheck {
                 .mapToLong(row -> row.fresh() + row.returned())
                 .sum();
         holds(base.tenants().throttled() == throttled, "what is throttled is counted: ", base);
-        holds(base.leased() == count(State.LEASED), "leased are counted: ", base);
+        holds(base.leased() == count(State.LEASED) + count(State.WAITING), "leased are counted: ", base);
+        holds(base.waiting() == count(State.WAITING), "those that wait for a retry are counted: ", base);
         holds(base.delayed() == count(State.DELAYED), "delayed are counted: ", base);
         holds(base.returned() == count(State.RETURNED) + count(State.FRESH), "visible are counted: ", base);
         holds(base.cursor() == base.nextSequence(), "the cursor is at the end: ", base);
@@ -98,10 +99,14 @@ final class FifoRowsCheck {
         return entries.values().stream().filter(row -> row.state() == which).count();
     }
 
+    private static boolean isHidden(FifoEntryRow row) {
+        return row.state() == State.LEASED || row.state() == State.WAITING;
+    }
+
     private void lines() {
         Set<Keys.InLine> expected = new HashSet<>();
         entries.forEach((sequence, row) -> {
-            if (row.state() == State.LEASED || row.state() == State.RETURNED) {
+            if (isHidden(row) || row.state() == State.RETURNED) {
                 expected.add(new Keys.InLine(id, FifoTables.line(row.group(), row.state()), sequence));
             }
         });
@@ -122,7 +127,7 @@ final class FifoRowsCheck {
                 new Keys.Due(id, -1, -1),
                 (key, empty) -> due.put(key.number(), key.dueMillis()) == null);
         entries.forEach((sequence, row) -> {
-            Optional<Long> expected = row.state() == State.LEASED ? Optional.of(row.dueMillis()) : Optional.empty();
+            Optional<Long> expected = isHidden(row) ? Optional.of(row.dueMillis()) : Optional.empty();
             holds(Optional.ofNullable(due.remove(sequence)).equals(expected), "due is indexed: ", sequence);
             holds(expected.isEmpty() || expected.get() >= base.dueFloorMillis(), "the floor of due: ", base);
         });

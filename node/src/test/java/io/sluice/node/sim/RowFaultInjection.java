@@ -53,7 +53,8 @@ final class RowFaultInjection {
                 row.keys(),
                 row.lifetimes(),
                 row.tenants(),
-                row.size());
+                row.size(),
+                row.waiting());
     }
 
     /** The queue's rate is as if nothing had been given. */
@@ -78,7 +79,8 @@ final class RowFaultInjection {
                 row.keys(),
                 row.lifetimes(),
                 row.tenants(),
-                row.size());
+                row.size(),
+                row.waiting());
     }
 
     /** What is visible again is in the order in which it came, and no more in that of its return. */

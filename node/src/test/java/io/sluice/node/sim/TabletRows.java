@@ -59,7 +59,7 @@ final class TabletRows {
         MessageStateRow.State state() {
             return fifo.map(one -> switch (one.entry().state()) {
                         case DELAYED -> MessageStateRow.State.DELAYED;
-                        case LEASED -> MessageStateRow.State.LEASED;
+                        case LEASED, WAITING -> MessageStateRow.State.LEASED;
                         case RETURNED, FRESH -> MessageStateRow.State.RETURNED;
                     })
                     .or(() -> held.map(MessageStateRow::state))

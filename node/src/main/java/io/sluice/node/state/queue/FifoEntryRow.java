@@ -12,7 +12,7 @@ import io.sluice.node.model.queue.ReceiveFailure;
  * @param leases number of receives, which is also the number of the newest lease
  * @param firstReceivedMillis 0 if never received
  * @param lastReceivedMillis 0 if never received
- * @param dueMillis log time at which its lease ends; 0 if not leased
+ * @param dueMillis log time at which its lease or its wait ends; otherwise 0
  * @param next sequence of the next message of the group if that was added while this one was {@link State#FRESH};
  *     otherwise 0
  * @param previous sequence of the preceding {@link State#FRESH} message of the group; undefined for the first one and
@@ -62,7 +62,9 @@ public record FifoEntryRow(
         /** Visible again after a receive. */
         RETURNED(3),
         /** Visible and never received. */
-        FRESH(4);
+        FRESH(4),
+        /** Waits for a retry. It holds up its message group like a leased one, but no consumer has it. */
+        WAITING(5);
 
         private final int number;
 
@@ -84,12 +86,12 @@ public record FifoEntryRow(
         }
     }
 
-    /** Copy in another state; the due time is 0 unless it is leased. */
+    /** Copy in another state; the due time is 0 unless it is leased or waits. */
     public FifoEntryRow in(State newState, long newDueMillis) {
         return in(newState, newDueMillis, history);
     }
 
-    /** Copy in another state with another history; the due time is 0 unless it is leased. */
+    /** Copy in another state with another history; the due time is 0 unless it is leased or waits. */
     public FifoEntryRow in(State newState, long newDueMillis, MessageHistory newHistory) {
         return new FifoEntryRow(
                 newState,

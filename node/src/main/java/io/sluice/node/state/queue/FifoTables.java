@@ -82,6 +82,7 @@ public final class FifoTables {
      * #LINES}.
      */
     public static long line(long group, FifoEntryRow.State state) {
-        return (group << STATE_BITS) | state.number();
+        return (group << STATE_BITS)
+                | (state == FifoEntryRow.State.WAITING ? FifoEntryRow.State.LEASED : state).number();
     }
 }

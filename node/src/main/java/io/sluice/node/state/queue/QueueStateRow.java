@@ -24,6 +24,7 @@ import io.sluice.node.state.sendkey.KeysCount;
  * @param lifetimes messages with their own TTL
  * @param tenants messages indexed by tenant or priority, and messages blocked by limits
  * @param size the messages in {@link QueueTables#SIZES}
+ * @param waiting how many of the leased messages wait for a retry, which only those of a FIFO queue do
  */
 public record QueueStateRow(
         long nextSequence,
@@ -44,7 +45,8 @@ public record QueueStateRow(
         @Proto(absent = "NONE") KeysCount keys,
         @Proto(absent = "NONE") LifetimesCount lifetimes,
         @Proto(absent = "NONE") TenantsCount tenants,
-        @Proto(absent = "NONE") StoredSize size) {
+        @Proto(absent = "NONE") StoredSize size,
+        long waiting) {
     public static final QueueStateRow EMPTY = new QueueStateRow(
             1,
             1,
@@ -64,7 +66,8 @@ public record QueueStateRow(
             KeysCount.NONE,
             LifetimesCount.NONE,
             TenantsCount.NONE,
-            StoredSize.NONE);
+            StoredSize.NONE,
+            0);
 
     /** Messages in any state. */
     public long messages() {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 /** {@code sluice msg delete} and {@code move}, and the options and steps that they share. */
 abstract class ChosenCommands implements Callable<Integer> {
     private static final String STEPS = "Counts them, asks, and waits for the end; Ctrl-C cancels."
-            + " Takes no message that arrives after the count began."
+            + " Judges them as they were when the count began, so it cannot select by state."
             + " Those in flight are retried until none could be taken for ten minutes; exits with 4 if any are left.";
 
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(2);

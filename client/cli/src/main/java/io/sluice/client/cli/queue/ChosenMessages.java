@@ -1,5 +1,6 @@
 package io.sluice.client.cli.queue;
 
+import io.sluice.api.v1.BrowseFilter;
 import io.sluice.api.v1.BrowseMessagesRequest;
 import io.sluice.api.v1.BrowseMessagesResponse;
 import io.sluice.api.v1.ListSchedulesRequest;
@@ -19,8 +20,9 @@ import java.io.PrintWriter;
  *
  * @param expression empty for all, which includes the unreadable ones
  * @param endCursor the position after the newest message of that moment
+ * @param filter has the time of that moment, if ages and receives are judged as of then
  */
-record ChosenMessages(ServiceClient services, String queue, String expression, String endCursor) {
+record ChosenMessages(ServiceClient services, String queue, String expression, String endCursor, BrowseFilter filter) {
     static final String VARIABLES = "Variables: body, json, attributes, group, state, age (seconds), receives,"
             + " size (bytes) and reason (of the last failure).";
 
@@ -56,9 +58,13 @@ record ChosenMessages(ServiceClient services, String queue, String expression, S
                 .setNewest(0)
                 .build();
         try {
-            String cursor = services.call(QueueServiceGrpc.getSearchMessagesMethod(), end)
-                    .getCursor();
-            return new ChosenMessages(services, queue, expression, cursor);
+            SearchMessagesResponse found = services.call(QueueServiceGrpc.getSearchMessagesMethod(), end);
+            return new ChosenMessages(
+                    services,
+                    queue,
+                    expression,
+                    found.getCursor(),
+                    BrowseFilter.newBuilder().setAsOfMillis(found.getAtMillis()).build());
         } catch (SluiceException.Rejected e) {
             if (String.valueOf(e.getMessage()).contains("undeclared reference")) {
                 throw new CommandFailure(ExitCode.ERROR, "the nodes are too old for this verb; upgrade them first");
@@ -67,8 +73,14 @@ record ChosenMessages(ServiceClient services, String queue, String expression, S
         }
     }
 
+    /** The same messages, each judged as it is when it is read. Only then can the expression use the state. */
+    ChosenMessages judgedWhenRead() {
+        return new ChosenMessages(services, queue, expression, endCursor, BrowseFilter.getDefaultInstance());
+    }
+
     MessageSelection selection() {
         return MessageSelection.newBuilder()
+                .setFilter(filter)
                 .setExpression(expression)
                 .setEndCursor(endCursor)
                 .build();
@@ -92,6 +104,7 @@ record ChosenMessages(ServiceClient services, String queue, String expression, S
                     SearchMessagesRequest.newBuilder()
                             .setQueueUrl(queue)
                             .setExpression(expression)
+                            .setFilter(filter)
                             .setCursor(cursor)
                             .setEndCursor(endCursor)
                             .setMaxResults(PAGE_MAX)

@@ -56,7 +56,8 @@ final class MessageExportCommand implements Callable<Integer> {
         }
         return cluster.call((client, out) -> {
             ChosenMessages chosen = ChosenMessages.now(
-                    client.services(), queue.nameOrUrl(), Objects.requireNonNullElse(expression, ""));
+                            client.services(), queue.nameOrUrl(), Objects.requireNonNullElse(expression, ""))
+                    .judgedWhenRead();
             try {
                 writeAll(chosen, out);
             } catch (SluiceException | CommandFailure e) {

@@ -79,6 +79,9 @@ public final class BrowseOperations {
                 request.getEndCursor());
         // Compiled only to report errors to the caller; the tablet's leader compiles its own copy.
         return MessageExpression.of(request.getExpression())
+                .then(compiled -> request.getFilter().getAsOfMillis() == 0
+                        ? Validated.good(compiled)
+                        : Selections.withoutState(request.getFilter(), compiled))
                 .compose(unused -> routing.locate(call, request.getQueueUrl()))
                 .thenCompose(queue -> read(call, queue, asked).thenApply(seen -> {
                     SearchMessagesResponse.Builder page = SearchMessagesResponse.newBuilder()

@@ -74,8 +74,16 @@ final class MessageExpression {
 
     private final CelRuntime.Program program;
 
-    private MessageExpression(CelRuntime.Program program) {
-        this.program = program;
+    private final boolean usesState;
+
+    private MessageExpression(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+        this.program = RUNTIME.createProgram(tree);
+        this.usesState = tree.getReferenceMap().values().stream()
+                .anyMatch(reference -> reference.name().equals("state"));
+    }
+
+    boolean usesState() {
+        return usesState;
     }
 
     /** Compiles an expression, or returns the error in it. */
@@ -87,17 +95,13 @@ final class MessageExpression {
             return Validated.bad(QueueErrors.expression("It must have at most " + CHARS_MAX + " characters."));
         }
         try {
-            CelAbstractSyntaxTree tree = COMPILER.compile(text).getAst();
-            return Validated.good(new MessageExpression(RUNTIME.createProgram(tree)));
+            return Validated.good(new MessageExpression(COMPILER.compile(text).getAst()));
         } catch (CelValidationException | CelEvaluationException e) {
             return Validated.bad(QueueErrors.expression(String.valueOf(e.getMessage())));
         }
     }
 
-    /**
-     * Evaluates the expression for a message at this time. The result is FAILED if a field is missing or has the wrong
-     * type.
-     */
+    /** Evaluates it for a message as of this time. FAILED if a field is missing or has the wrong type. */
     PayloadFilter.Verdict evaluate(BrowseEntry message, PayloadRecord payload, long nowMillis) {
         try {
             Object result = program.eval(name -> Optional.ofNullable(value(name, message, payload, nowMillis)));
@@ -119,9 +123,9 @@ final class MessageExpression {
             case "group" -> payload.getGroupId();
             case "state" -> state(message.state());
             case "age" -> Math.max(0, nowMillis - message.sentMillis()) / 1000;
-            case "receives" -> message.receives();
+            case "receives" -> message.receivesAt(nowMillis).orElse(null);
             case "size" -> (long) payload.getBody().size();
-            case "reason" -> message.reason();
+            case "reason" -> message.reasonAt(nowMillis).orElse(null);
             default -> null;
         };
     }

@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue.browse;
 
 import io.sluice.api.v1.DeadLetterSelection;
 import io.sluice.api.v1.MessageSelection;
+import io.sluice.node.api.call.ApiError;
 import io.sluice.node.api.call.Validated;
 import io.sluice.node.api.message.MessageIds;
 import io.sluice.node.edge.queue.routing.QueueErrors;
@@ -16,6 +17,10 @@ import java.util.Optional;
 
 /** Validates which messages a request selects. */
 public final class Selections {
+    private static final ApiError BY_STATE =
+            QueueErrors.invalid("A move, a deletion and a search as of an earlier time cannot"
+                    + " select by state, because it changes by itself. Use age, receives or reason.");
+
     private Selections() {}
 
     static Validated<Selection> of(MessageIds messageIds, DeadLetterSelection given) {
@@ -51,7 +56,16 @@ public final class Selections {
     /** A filter for any messages. Its expression is required, so that nobody selects all by leaving it out. */
     public static Validated<BrowseFilter> filter(MessageIds messageIds, MessageSelection given) {
         return MessageExpression.of(given.getExpression())
-                .then(compiled -> filter(messageIds, given.getFilter(), given.getExpression()));
+                .then(compiled -> withoutState(given.getFilter(), compiled))
+                .then(_ -> filter(messageIds, given.getFilter(), given.getExpression()));
+    }
+
+    /** What is judged as of an earlier time cannot ask for the state, because nothing records when a delay ended. */
+    static Validated<MessageExpression> withoutState(
+            io.sluice.api.v1.BrowseFilter filter, MessageExpression expression) {
+        return filter.getStatesCount() > 0 || expression.usesState()
+                ? Validated.bad(BY_STATE)
+                : Validated.good(expression);
     }
 
     /** Does not check the expression. */
@@ -71,10 +85,16 @@ public final class Selections {
             return Validated.bad(
                     QueueErrors.value(min, "MinAgeMillis", "Must not be negative, nor greater than MaxAgeMillis."));
         }
+        if (given.getAsOfMillis() < 0) {
+            return Validated.bad(QueueErrors.value(given.getAsOfMillis(), "AsOfMillis", "Must not be negative."));
+        }
+        if (given.getAsOfMillis() > 0 && !states.isEmpty()) {
+            return Validated.bad(BY_STATE);
+        }
         Validated<Optional<Selection>> selection = given.hasDeadLetters()
                 ? of(messageIds, given.getDeadLetters()).then(one -> Validated.good(Optional.of(one)))
                 : Validated.good(Optional.empty());
-        return selection.then(dead ->
-                Validated.good(new BrowseFilter(states, given.getMessageGroupId(), min, max, expression, dead)));
+        return selection.then(dead -> Validated.good(new BrowseFilter(
+                states, given.getMessageGroupId(), min, max, expression, dead, given.getAsOfMillis())));
     }
 }

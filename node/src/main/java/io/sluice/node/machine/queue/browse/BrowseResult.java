@@ -50,9 +50,10 @@ final class BrowseResult {
 
     /** Filters a message; false when the answer has no room for it, so that the next scan must start with it. */
     boolean see(long sequence, MessageStatus status, MessageRow row) {
+        long judgedMillis = query.filter().judgedMillis(context.nowMillis());
         // A message past its own time to live is gone, even if no command has removed it yet.
         if (status.history().isOver(downtimes.runningMillis(context.nowMillis()))
-                || !query.filter().wants(Math.max(0, context.nowMillis() - row.sentMillis()))) {
+                || !query.filter().wants(Math.max(0, judgedMillis - row.sentMillis()))) {
             count();
             return true;
         }
@@ -75,7 +76,7 @@ final class BrowseResult {
                 status.history().failed(),
                 status.priority(),
                 row.first());
-        switch (filter.evaluate(one, context.nowMillis())) {
+        switch (filter.evaluate(one, judgedMillis)) {
             case NOT_MATCHED -> {}
             case FAILED -> failed++;
             case MATCHED -> {

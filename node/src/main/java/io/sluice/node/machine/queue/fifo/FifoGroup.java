@@ -95,7 +95,7 @@ final class FifoGroup {
     FifoGroupMessages line(FifoEntryRow.State state) {
         return switch (state) {
             case RETURNED -> returned;
-            case LEASED -> leased;
+            case LEASED, WAITING -> leased;
             case DELAYED, FRESH -> throw new IllegalStateException("such messages have no line: " + state);
         };
     }

@@ -94,7 +94,7 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
     public boolean isDelayed(long sequence) {
         return queue.messages()
                 .find(sequence)
-                .filter(row -> row.state() == FifoEntryRow.State.DELAYED)
+                .filter(row -> row.state() == FifoEntryRow.State.DELAYED || row.state() == FifoEntryRow.State.WAITING)
                 .isPresent();
     }
 
@@ -116,7 +116,7 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
         return switch (row.state()) {
             case RETURNED -> true;
             case FRESH -> row.previous() != 0 || queue.groups().of(row.group()).firstFresh == sequence;
-            case LEASED, DELAYED -> false;
+            case LEASED, WAITING, DELAYED -> false;
         };
     }
 

@@ -208,22 +208,31 @@ public final class FifoMessages {
         MessageHistory history = returns || !reason.isEmpty()
                 ? lease.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
                 : lease.history();
-        long untilMillis = returns
-                ? nowMillis + Retries.waitMillis(sequence, row.receives(), history, ledger.base(), tx)
-                : dueMillis;
-        hideOrGiveBack(sequence, row, history, untilMillis);
+        if (returns) {
+            retry(
+                    sequence,
+                    row,
+                    history,
+                    nowMillis + Retries.waitMillis(sequence, row.receives(), history, ledger.base(), tx));
+        } else {
+            hideAgain(sequence, row.in(State.LEASED, dueMillis, history));
+        }
     }
 
-    /** A message that waits for its retry stays in flight, because that keeps its message group waiting too. */
-    private void hideOrGiveBack(long sequence, FifoEntryRow row, MessageHistory history, long untilMillis) {
-        FifoGroup group = groups.of(row.group());
-        if (untilMillis <= nowMillis) {
-            giveBack(sequence, row, group, history);
+    private void retry(long sequence, FifoEntryRow row, MessageHistory history, long dueMillis) {
+        if (dueMillis <= nowMillis) {
+            giveBack(sequence, row, groups.of(row.group()), history);
         } else {
-            tx.put(FifoTables.LINES, line(group, State.LEASED, sequence), EmptyRow.MARK);
-            tx.put(QueueTables.DUE, due(untilMillis, sequence), EmptyRow.MARK);
-            hide(sequence, row.in(State.LEASED, untilMillis, history), group);
+            hideAgain(sequence, row.in(State.WAITING, dueMillis, history));
+            ledger.base().addWaiting(1);
         }
+    }
+
+    private void hideAgain(long sequence, FifoEntryRow row) {
+        FifoGroup group = groups.of(row.group());
+        tx.put(FifoTables.LINES, line(group, State.LEASED, sequence), EmptyRow.MARK);
+        tx.put(QueueTables.DUE, due(row.dueMillis(), sequence), EmptyRow.MARK);
+        hide(sequence, row, group);
     }
 
     /** Returns a leased message without counting its receive. */
@@ -262,7 +271,7 @@ public final class FifoMessages {
             long waitMillis = Retries.followsTimeout(row.history(), row.receives())
                     ? Retries.waitMillis(key.number(), row.receives(), history, base, tx)
                     : 0;
-            hideOrGiveBack(key.number(), row, history, row.dueMillis() + waitMillis);
+            retry(key.number(), row, history, row.dueMillis() + waitMillis);
         }
         base.cleanup().spend(due.size());
     }
@@ -283,7 +292,7 @@ public final class FifoMessages {
                     passDelayed(sequence);
                 }
             }
-            case LEASED -> unlease(sequence, row, group);
+            case LEASED, WAITING -> unlease(sequence, row, group);
             case RETURNED, FRESH -> {
                 leave(sequence, row, group);
                 ledger.base().addReturned(-1);
@@ -323,6 +332,7 @@ public final class FifoMessages {
         leave(sequence, row, group);
         tx.delete(QueueTables.DUE, due(row.dueMillis(), sequence));
         ledger.base().addLeased(-1);
+        ledger.base().addWaiting(row.state() == State.WAITING ? -1 : 0);
     }
 
     private void giveBack(long sequence, FifoEntryRow row, FifoGroup group, MessageHistory history) {

@@ -50,7 +50,7 @@ public record MessageStatus(
     public static MessageStatus of(FifoEntryRow row, long delayMillis, long nowMillis) {
         return switch (row.state()) {
             case DELAYED -> hidden(BrowsedState.DELAYED, row.sentMillis() + delayMillis, nowMillis, row);
-            case LEASED -> hidden(BrowsedState.IN_FLIGHT, row.dueMillis(), nowMillis, row);
+            case LEASED, WAITING -> hidden(BrowsedState.IN_FLIGHT, row.dueMillis(), nowMillis, row);
             case RETURNED, FRESH -> hidden(BrowsedState.VISIBLE, 0, nowMillis, row);
         };
     }

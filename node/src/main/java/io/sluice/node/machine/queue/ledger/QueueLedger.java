@@ -45,6 +45,7 @@ public final class QueueLedger implements KeptKeys.Owner {
     private long cursor;
     private long returned;
     private long leased;
+    private long waiting;
     private long delayed;
     private long purgedMillis;
     private long dueFloorMillis;
@@ -88,6 +89,7 @@ public final class QueueLedger implements KeptKeys.Owner {
         cursor = row.cursor();
         returned = row.returned();
         leased = row.leased();
+        waiting = row.waiting();
         delayed = row.delayed();
         purgedMillis = row.purgedMillis();
         dueFloorMillis = row.dueFloorMillis();
@@ -160,6 +162,7 @@ public final class QueueLedger implements KeptKeys.Owner {
         cursor = nextSequence;
         returned = 0;
         leased = 0;
+        waiting = 0;
         delayed = 0;
         returnFloor = nextReturn;
         dueFloorMillis = Long.MAX_VALUE;
@@ -193,7 +196,7 @@ public final class QueueLedger implements KeptKeys.Owner {
 
     /** What the limits set by the queue's owner allow at a log time. */
     public DeliveryQuota allowance(long nowMillis) {
-        return DeliveryQuota.of(delivery, leased, nowMillis);
+        return DeliveryQuota.of(delivery, held(), nowMillis);
     }
 
     /** Visible messages that the owner's limits hold back, without those that are due and not yet processed. */
@@ -248,7 +251,8 @@ public final class QueueLedger implements KeptKeys.Owner {
                         keys,
                         lifetimes,
                         new TenantsCount(backlogged, throttled, wakeMillis),
-                        stored.size()));
+                        stored.size(),
+                        waiting));
     }
 
     /** Assigns the sequence of a message that is visible at once. */
@@ -286,6 +290,10 @@ public final class QueueLedger implements KeptKeys.Owner {
 
     public void addLeased(long change) {
         leased += change;
+    }
+
+    public void addWaiting(long change) {
+        waiting += change;
     }
 
     public void addDelayed(long change) {
@@ -366,6 +374,11 @@ public final class QueueLedger implements KeptKeys.Owner {
 
     public long leased() {
         return leased;
+    }
+
+    /** The leased messages that consumers have. Only they take room under a limit of messages in flight. */
+    public long held() {
+        return leased - waiting;
     }
 
     public long delayed() {

@@ -10,6 +10,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.relocation.Routes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -66,7 +67,9 @@ public final class Moves {
                         command.discards()),
                 command.picks()
                         .map(filter -> SelectiveMove.begin(
-                                filter,
+                                context.moment().format() >= Format.MOVES_BY_EXPRESSION
+                                        ? filter.fixed(context.nowMillis())
+                                        : filter,
                                 end(ledger).atMost(command.until().orElse(BrowseCursor.END)),
                                 context.nowMillis())));
         tx.insert(QueueTables.MOVES, key(command.queue(), number), row);

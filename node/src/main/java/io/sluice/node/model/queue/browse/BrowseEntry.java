@@ -42,10 +42,28 @@ public record BrowseEntry(
         failed = List.copyOf(failed);
     }
 
-    /** Why it is a dead letter, or else why its last receive failed; empty if none has. */
-    public String reason() {
+    /** Its receive count at an earlier time; empty if it has failed so often since then that this is not known. */
+    public Optional<Long> receivesAt(long millis) {
+        long later = failed.stream()
+                .filter(failure -> failure.receivedMillis() > millis)
+                .count();
+        boolean open = lastReceivedMillis > millis
+                && (failed.isEmpty() || failed.getLast().receive() < receives);
+        return Optional.of(Math.max(0, receives - later - (open ? 1 : 0)))
+                .filter(_ -> later < Limits.ATTEMPTS_KEPT_MAX);
+    }
+
+    /**
+     * Why it is a dead letter, or else the reason of its last failure up to this time: an empty text if it had none.
+     * Absent if it has failed so often since then that this is not known.
+     */
+    public Optional<String> reasonAt(long millis) {
         return origin.flatMap(MessageOrigin::deadLetter)
                 .map(DeadLetterInfo::reason)
-                .orElseGet(() -> failed.isEmpty() ? "" : failed.getLast().reason());
+                .or(() -> failed.reversed().stream()
+                        .filter(failure -> failure.endedMillis() <= millis)
+                        .findFirst()
+                        .map(ReceiveFailure::reason))
+                .or(() -> Optional.of("").filter(_ -> failed.size() < Limits.ATTEMPTS_KEPT_MAX));
     }
 }

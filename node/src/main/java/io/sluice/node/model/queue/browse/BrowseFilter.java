@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param ageMillisMax maximum time since the send
  * @param expression CEL expression that must be true, evaluated by the {@code edge} layer's filter; empty for none
  * @param selection restricts the result to these dead letters; absent for no restriction
+ * @param asOfMillis log time as of which ages, receives and reasons are judged; 0 for the present
  */
 public record BrowseFilter(
         List<BrowsedState> states,
@@ -19,13 +20,24 @@ public record BrowseFilter(
         long ageMillisMin,
         long ageMillisMax,
         String expression,
-        Optional<Selection> selection) {
+        Optional<Selection> selection,
+        long asOfMillis) {
     public static final BrowseFilter ALL = new BrowseFilter(List.of(), "", 0, Long.MAX_VALUE, "");
 
     /** Filter without a restriction to dead letters. */
     public BrowseFilter(
             List<BrowsedState> states, String group, long ageMillisMin, long ageMillisMax, String expression) {
         this(states, group, ageMillisMin, ageMillisMax, expression, Optional.empty());
+    }
+
+    public BrowseFilter(
+            List<BrowsedState> states,
+            String group,
+            long ageMillisMin,
+            long ageMillisMax,
+            String expression,
+            Optional<Selection> selection) {
+        this(states, group, ageMillisMin, ageMillisMax, expression, selection, 0);
     }
 
     public BrowseFilter {
@@ -38,5 +50,16 @@ public record BrowseFilter(
 
     public boolean wants(long ageMillis) {
         return ageMillisMin <= ageMillis && ageMillis <= ageMillisMax;
+    }
+
+    /** The time as of which a scan at this time judges messages. */
+    public long judgedMillis(long nowMillis) {
+        return asOfMillis == 0 ? nowMillis : Math.min(asOfMillis, nowMillis);
+    }
+
+    /** A filter that selects later what this one selects now, however messages age or fail meanwhile. */
+    public BrowseFilter fixed(long nowMillis) {
+        return new BrowseFilter(
+                states, group, ageMillisMin, ageMillisMax, expression, selection, judgedMillis(nowMillis));
     }
 }

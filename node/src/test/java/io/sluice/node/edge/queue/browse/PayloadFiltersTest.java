@@ -8,12 +8,14 @@ import io.sluice.node.api.message.Payloads;
 import io.sluice.node.api.message.UserAttribute;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.ReceiveFailure;
 import io.sluice.node.model.queue.browse.BrowseEntry;
 import io.sluice.node.model.queue.browse.BrowseFilter;
 import io.sluice.node.model.queue.browse.BrowsedState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -157,6 +159,49 @@ public final class PayloadFiltersTest {
                 Optional.empty(),
                 0,
                 List.of(),
+                4,
+                Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        905000 | receives == 0 && reason == '' && age == 5
+        915000 | receives == 1 && reason == ''
+        925000 | receives == 1 && reason == 'no address'
+        955000 | receives == 2 && reason == 'no address' && age == 55
+        """)
+    void judgesAMessageAsItWasAtAnEarlierTime(long millis, String expression) {
+        BrowseEntry message = received(2, List.of(new ReceiveFailure(1, 910_000, 920_000, "", "no address")));
+
+        assertThat(filter("", expression).evaluate(message, millis)).isEqualTo(PayloadFilter.Verdict.MATCHED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"receives >= 0, FAILED", "reason.size() >= 0, FAILED", "body.size() > 0, MATCHED"})
+    void doesNotGuessAtFailuresThatAreNoLongerListed(String expression, PayloadFilter.Verdict verdict) {
+        BrowseEntry message = received(
+                30,
+                LongStream.rangeClosed(21, 30)
+                        .mapToObj(receive -> new ReceiveFailure(receive, 950_000, 950_000, "", "busy"))
+                        .toList());
+
+        assertThat(filter("", expression).evaluate(message, 940_000)).isEqualTo(verdict);
+    }
+
+    private static BrowseEntry received(long receives, List<ReceiveFailure> failed) {
+        return new BrowseEntry(
+                5,
+                BrowsedState.IN_FLIGHT,
+                receives,
+                910_000,
+                950_000,
+                NOW,
+                "",
+                900_000,
+                message("x").payload(),
+                Optional.empty(),
+                0,
+                failed,
                 4,
                 Optional.empty());
     }
