@@ -19,7 +19,7 @@ public enum QuotaSetting {
     SHARDS(AccountQuota.SHARDS_FIELD_NUMBER),
     DEDICATED_TABLETS(AccountQuota.DEDICATED_TABLETS_FIELD_NUMBER);
 
-    /** No limit, whatever the default quota says.  */
+    /** No limit, whatever the default quota says. */
     static final String NONE = "none";
 
     private static final long VALUE_MAX = 1_000_000_000_000_000L;

@@ -23,8 +23,11 @@ import java.io.PrintWriter;
  * @param filter has the time of that moment, if ages and receives are judged as of then
  */
 record ChosenMessages(ServiceClient services, String queue, String expression, String endCursor, BrowseFilter filter) {
-    static final String VARIABLES = "Variables: body, json, attributes, group, state, age (seconds), receives,"
+    /** The variables that a task can use. The state of a message may change between the count and the task. */
+    static final String VARIABLES = "Variables: body, json, attributes, group, age (seconds), receives,"
             + " size (bytes) and reason (of the last failure).";
+
+    static final String VARIABLES_WITH_STATE = VARIABLES + " The variable state is visible, in_flight or delayed.";
 
     private static final int PAGE_MAX = 1000;
 

@@ -42,7 +42,7 @@ final class MessageExportCommand implements Callable<Integer> {
     @Option(
             names = "--where",
             paramLabel = "EXPRESSION",
-            description = "Only messages that match this CEL expression. " + ChosenMessages.VARIABLES)
+            description = "Only messages that match this CEL expression. " + ChosenMessages.VARIABLES_WITH_STATE)
     private @Nullable String expression;
 
     private long written;

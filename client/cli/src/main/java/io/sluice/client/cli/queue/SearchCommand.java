@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Shows the messages that match a CEL expression, for example:",
             "  body.contains(\"refund\") && age > 3600",
             "  json.customer.id == 17 || attributes[\"color\"] == \"red\"",
-            ChosenMessages.VARIABLES
+            ChosenMessages.VARIABLES_WITH_STATE
         })
 final class SearchCommand implements Callable<Integer> {
     private static final int PAGE_MAX = 1000;

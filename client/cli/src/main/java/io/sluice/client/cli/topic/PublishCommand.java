@@ -1,14 +1,9 @@
 package io.sluice.client.cli.topic;
 
-import com.google.common.primitives.Ints;
-import com.google.protobuf.ByteString;
-import io.sluice.api.v1.MessageAttributeValue;
-import io.sluice.api.v1.PublishRequest;
-import io.sluice.api.v1.PublishResponse;
-import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.BatchResult;
 import io.sluice.client.MessageAttribute;
 import io.sluice.client.PublishedMessage;
+import io.sluice.client.SendKey;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicMessage;
 import io.sluice.client.cli.support.AttributeText;
@@ -97,9 +92,9 @@ final class PublishCommand implements Callable<Integer> {
         Map<String, MessageAttribute> parsed = new TreeMap<>();
         attributes.forEach((name, value) -> parsed.put(name, AttributeText.parse(value)));
         if (key != null) {
-            PublishRequest request = keyed(key, BodyText.message(texts.getFirst()), parsed);
-            return cluster.run(
-                    (client, out) -> show(client.services().call(TopicServiceGrpc.getPublishMethod(), request), out));
+            TopicMessage message = message(BodyText.message(texts.getFirst()), parsed)
+                    .withKey(new SendKey(key, keyWindow == null ? null : Spans.parse(keyWindow)));
+            return cluster.run((client, out) -> show(client.topics().publish(topic, message), out));
         }
         return cluster.run((client, out) -> {
             long count = new InputBatches(BATCH_MAX, BATCH_BYTES_MAX, bodies -> publish(client, out, bodies, parsed))
@@ -111,9 +106,8 @@ final class PublishCommand implements Callable<Integer> {
     }
 
     private void publish(SluiceClient client, Output out, List<String> bodies, Map<String, MessageAttribute> parsed) {
-        List<TopicMessage> messages = bodies.stream()
-                .map(body -> new TopicMessage(body, subject, parsed, group, deduplicationId, null))
-                .toList();
+        List<TopicMessage> messages =
+                bodies.stream().map(body -> message(body, parsed)).toList();
         BatchResult<PublishedMessage> result = client.topics().publishBatch(topic, messages);
         for (PublishedMessage message : result.successful().values()) {
             out.print(
@@ -123,40 +117,16 @@ final class PublishCommand implements Callable<Integer> {
         result.requireSuccess();
     }
 
-    private PublishRequest keyed(String idempotencyKey, String body, Map<String, MessageAttribute> parsed) {
-        PublishRequest.Builder request = PublishRequest.newBuilder()
-                .setTopicArn(topic)
-                .setMessage(body)
-                .setMessageGroupId(group)
-                .setMessageDeduplicationId(deduplicationId)
-                .setIdempotencyKey(idempotencyKey);
-        if (!subject.isEmpty()) {
-            request.setSubject(subject);
-        }
-        if (keyWindow != null) {
-            request.setIdempotencyWindowSeconds(
-                    Ints.saturatedCast(Spans.parse(keyWindow).toSeconds()));
-        }
-        parsed.forEach((name, attribute) -> request.putMessageAttributes(name, value(attribute)));
-        return request.build();
+    private TopicMessage message(String body, Map<String, MessageAttribute> parsed) {
+        return new TopicMessage(body, subject, parsed, group, deduplicationId, null);
     }
 
-    private static MessageAttributeValue value(MessageAttribute attribute) {
-        MessageAttributeValue.Builder value = MessageAttributeValue.newBuilder().setDataType(attribute.type());
-        return switch (attribute) {
-            case MessageAttribute.Text text ->
-                value.setStringValue(text.value()).build();
-            case MessageAttribute.Binary binary ->
-                value.setBinaryValue(ByteString.copyFrom(binary.value())).build();
-        };
-    }
-
-    private static void show(PublishResponse response, Output out) {
+    private static void show(PublishedMessage message, Output out) {
         out.print(
                 () -> Fields.of(
-                        "message_id", response.getMessageId(),
-                        "sequence_number", response.getSequenceNumber(),
-                        "replayed", response.getReplayed()),
-                () -> response.getReplayed() ? "already published" : "1 published");
+                        "message_id", message.messageId(),
+                        "sequence_number", message.sequenceNumber(),
+                        "replayed", message.replayed()),
+                () -> message.replayed() ? "already published" : "1 published");
     }
 }
