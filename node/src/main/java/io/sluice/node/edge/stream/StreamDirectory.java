@@ -45,7 +45,7 @@ import java.util.concurrent.CompletableFuture;
 /** Describes and lists streams. */
 final class StreamDirectory {
     private static final int PAGE_MAX = 100;
-    /** The greatest limit that the model of Kinesis can show.  */
+    /** The greatest limit that the model of Kinesis can show. */
     private static final int NO_QUOTA = 1_000_000;
 
     private final StreamRouting routing;

@@ -27,14 +27,11 @@ final class UserAttributes {
 
     private UserAttributes() {}
 
-    /** Returns the validated attributes, sorted by name. */
-    static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given) {
-        return check(given, given.size(), false);
-    }
-
     /**
+     * Returns the validated attributes, sorted by name.
+     *
      * @param counted how many of them count towards the limit
-     * @param copy whether it keeps those of its original, which a topic may have let have a reserved name
+     * @param copy whether the message is a copy; its original may have reserved names, which topics allow
      */
     static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given, int counted, boolean copy) {
         if (given.isEmpty()) {

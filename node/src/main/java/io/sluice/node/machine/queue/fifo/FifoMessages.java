@@ -187,11 +187,10 @@ public final class FifoMessages {
             // tombstones.
             tx.insert(FifoTables.LINES, line(group, State.LEASED, sequence), EmptyRow.MARK);
             tx.insert(QueueTables.DUE, due(dueMillis, sequence), EmptyRow.MARK);
+            hide(sequence, leased, group);
         } else {
-            tx.put(FifoTables.LINES, line(group, State.LEASED, sequence), EmptyRow.MARK);
-            tx.put(QueueTables.DUE, due(dueMillis, sequence), EmptyRow.MARK);
+            hideAgain(sequence, leased);
         }
-        hide(sequence, leased, group);
         return leased;
     }
 

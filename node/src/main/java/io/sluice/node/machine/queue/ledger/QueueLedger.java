@@ -196,7 +196,7 @@ public final class QueueLedger implements KeptKeys.Owner {
 
     /** What the limits set by the queue's owner allow at a log time. */
     public DeliveryQuota allowance(long nowMillis) {
-        return DeliveryQuota.of(delivery, held(), nowMillis);
+        return DeliveryQuota.of(delivery, inFlight(), nowMillis);
     }
 
     /** Visible messages that the owner's limits hold back, without those that are due and not yet processed. */
@@ -377,7 +377,7 @@ public final class QueueLedger implements KeptKeys.Owner {
     }
 
     /** The leased messages that consumers have. Only they take room under a limit of messages in flight. */
-    public long held() {
+    public long inFlight() {
         return leased - waiting;
     }
 

@@ -68,7 +68,7 @@ public final class Moves {
                 command.picks()
                         .map(filter -> SelectiveMove.begin(
                                 context.moment().format() >= Format.MOVES_BY_EXPRESSION
-                                        ? filter.fixed(context.nowMillis())
+                                        ? filter.pinnedAt(context.nowMillis())
                                         : filter,
                                 end(ledger).atMost(command.until().orElse(BrowseCursor.END)),
                                 context.nowMillis())));

@@ -58,7 +58,7 @@ public record BrowseFilter(
     }
 
     /** A filter that selects later what this one selects now, however messages age or fail meanwhile. */
-    public BrowseFilter fixed(long nowMillis) {
+    public BrowseFilter pinnedAt(long nowMillis) {
         return new BrowseFilter(
                 states, group, ageMillisMin, ageMillisMax, expression, selection, judgedMillis(nowMillis));
     }

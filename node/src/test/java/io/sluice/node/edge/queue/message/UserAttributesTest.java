@@ -26,7 +26,7 @@ final class UserAttributesTest {
     private final Digests digests = new Digests();
 
     private static String text(Map<String, MessageAttributeValue> given) {
-        return UserAttributes.check(given).match(good -> "good", ApiError::text);
+        return validated(given).match(good -> "good", ApiError::text);
     }
 
     private static MessageAttributeValue value(String type, String value) {
@@ -173,14 +173,14 @@ final class UserAttributesTest {
     }
 
     private String md5(Map<String, MessageAttributeValue> given) {
-        Validated<List<UserAttribute>> result = UserAttributes.check(given);
+        Validated<List<UserAttribute>> result = validated(given);
         return result.match(digests::ofAttributes, ApiError::text);
     }
 
     @Test
     void countsNameTypeAndValue() {
-        int size = UserAttributes.check(Map.of("n\u00e4me", value("String", "v\u00e4l")))
-                .match(UserAttribute::sizeBytes, bad -> -1);
+        int size =
+                validated(Map.of("n\u00e4me", value("String", "v\u00e4l"))).match(UserAttribute::sizeBytes, bad -> -1);
 
         assertThat(size).isEqualTo(5 + 6 + 4);
     }
@@ -207,5 +207,9 @@ final class UserAttributesTest {
 
     private static boolean legal(String text) {
         return MessageText.isLegal(text);
+    }
+
+    private static Validated<List<UserAttribute>> validated(Map<String, MessageAttributeValue> given) {
+        return UserAttributes.check(given, given.size(), false);
     }
 }
