@@ -125,6 +125,14 @@ public final class TabletCuts {
         return owed;
     }
 
+    /** The next outbox message that one tablet expects from another. */
+    long nextInInbox(TabletId from, TabletId to) {
+        return tablets.get(to.value())
+                .get(TabletTables.INBOX, new Keys.OfNumber(from.value()))
+                .map(InboxRow::next)
+                .orElse(0L);
+    }
+
     /** Takes a command from after the cut of a tablet, and applies it if it is owed. */
     public void completeDelivery(TabletId to, Command command) {
         if (isOwed(to, command)) {

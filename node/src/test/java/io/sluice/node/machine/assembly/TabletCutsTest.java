@@ -111,6 +111,26 @@ final class TabletCutsTest {
                 .isEqualTo(2);
     }
 
+    /** Applied alone, an output would take the number of an earlier publish, which subscribers know already. */
+    @Test
+    void theLogIsReplayedWholeUpToTheLastMessageThatItsSenderHasForgotten() {
+        sender.write(tx -> {
+            Outbox.add(tx, RECEIVER, moved());
+            Outbox.settle(tx, RECEIVER, 2);
+        });
+        Command forgotten = new TabletCommand.Accept(SENDER, 1, List.of(moved()));
+        LaterCut later = new LaterCut(cuts, RECEIVER);
+
+        later.read(7, new TabletCommand.NoOp());
+        later.read(8, forgotten);
+        later.read(9, forgotten);
+        later.read(10, new TabletCommand.Accept(SENDER, 2, List.of(moved())));
+
+        assertThat(later.index())
+                .as("neither its repetition nor a later message")
+                .hasValue(8);
+    }
+
     @Test
     void aQueueThatIsFullAtTheCutStillTakesWhatItsSenderHasForgotten() {
         receiver.apply(new QueueCommand.Configure(QUEUE, new TreeMap<>(Map.of("MaximumMessages", "1"))));
