@@ -199,6 +199,7 @@ public sealed interface QueueReply extends Reply {
      *
      * @param keys number of remembered idempotency keys
      * @param withheld visible messages that the owner's pause or limits hold back; may lag behind clean-up that is due
+     * @param waiting those of {@code inFlight} that no consumer has, because they wait for a retry
      */
     record QueueDescribed(
             String name,
@@ -211,7 +212,8 @@ public sealed interface QueueReply extends Reply {
             long oldestMillis,
             long keys,
             long withheld,
-            @Proto(absent = "EMPTY") ResourceSize size)
+            @Proto(absent = "EMPTY") ResourceSize size,
+            long waiting)
             implements QueueReply {
 
         public QueueDescribed {

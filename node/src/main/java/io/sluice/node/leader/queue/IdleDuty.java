@@ -169,7 +169,8 @@ final class IdleDuty implements Duty {
     /** A queue without a description is being handed over or is gone, and the rules refuse what is proposed for it. */
     private void look(ResourceId queue, IdleWatch watch) {
         Optional<QueueReply.QueueDescribed> described = describe(queue);
-        boolean kept = described.filter(found -> found.inFlight() > 0).isPresent() || hasPipe(queue);
+        boolean kept =
+                described.filter(found -> found.inFlight() > found.waiting()).isPresent() || hasPipe(queue);
         watch.decide(kept).ifPresent(command -> {
             proposed.add(queue);
             var unused = context.propose(command).whenComplete((reply, thrown) -> {

@@ -205,7 +205,8 @@ public final class QueueQueries {
                 oldestMillis(ledger, context.view()),
                 ledger.keys().count(),
                 ledger.withheld(context.nowMillis()),
-                SizeLimits.size(context.view(), ledger));
+                SizeLimits.size(context.view(), ledger),
+                0);
     }
 
     private static long firstDue(QueueLedger ledger, View view) {

@@ -85,7 +85,8 @@ public final class FakeQueue {
                 0,
                 0,
                 0,
-                ResourceSize.of(new ResourceId(1), messages.size(), 128L * messages.size(), Long.MAX_VALUE));
+                ResourceSize.of(new ResourceId(1), messages.size(), 128L * messages.size(), Long.MAX_VALUE),
+                0);
     }
 
     private boolean isFifo() {

@@ -120,6 +120,28 @@ final class IdleDutyTest {
     }
 
     @Test
+    void aFifoMessageThatWaitsForItsRetryDoesNotKeepTheQueue() throws Exception {
+        tablet.apply(new TabletCommand.DropResource(POD));
+        SortedMap<String, String> attributes = expiresAfter(PERIOD);
+        attributes.putAll(Map.of("FifoQueue", "true", "RetryPolicy", "{\"minSeconds\":9000,\"maxSeconds\":9000}"));
+        tablet.apply(new QueueCommand.Create(POD, "pod.fifo", attributes, new TreeMap<>()));
+        tablet.apply(new QueueCommand.Send(
+                POD,
+                List.of(new Outgoing(
+                        Bytes.EMPTY,
+                        1,
+                        OptionalLong.empty(),
+                        "g",
+                        "1",
+                        false,
+                        OptionalLong.empty(),
+                        Optional.empty()))));
+        receive(0).join();
+
+        assertThat(secondsUntilExpiry()).isBetween(30 + PERIOD, 30 + PERIOD + 10 + LATE_MAX);
+    }
+
+    @Test
     void aPausedHandlerKeepsItsQueue() throws Exception {
         tablet.apply(new CatalogCommand.Form("cluster", "secret", List.of(new NodeId("n1")), 1));
         tablet.apply(new CatalogCommand.ConfirmReplica(TABLET, new NodeId("n1")));

@@ -35,7 +35,8 @@ public final class FifoQueries {
                 oldestMillis(ledger, context.view()),
                 base.keys().count(),
                 withheld(ledger, context),
-                SizeLimits.size(context.view(), base));
+                SizeLimits.size(context.view(), base),
+                base.leased() - base.inFlight());
     }
 
     /**
