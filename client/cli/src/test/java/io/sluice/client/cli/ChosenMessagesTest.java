@@ -8,6 +8,8 @@ import io.sluice.api.v1.BrowseMessagesRequest;
 import io.sluice.api.v1.BrowseMessagesResponse;
 import io.sluice.api.v1.DiscardMessagesRequest;
 import io.sluice.api.v1.DiscardMessagesResponse;
+import io.sluice.api.v1.ListMessageMoveTasksRequest;
+import io.sluice.api.v1.ListMessageMoveTasksResponse;
 import io.sluice.api.v1.ListSchedulesRequest;
 import io.sluice.api.v1.ListSchedulesResponse;
 import io.sluice.api.v1.QueueServiceGrpc.QueueServiceImplBase;
@@ -16,6 +18,8 @@ import io.sluice.api.v1.SearchMessagesResponse;
 import io.sluice.client.cli.Terminal.Ended;
 import io.sluice.client.cli.support.ExitCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -26,12 +30,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(60)
 final class ChosenMessagesTest {
     private static final String END = "end";
+    private static final String HANDLE = Base64.getEncoder().encodeToString("{}".getBytes(StandardCharsets.UTF_8));
 
     @RegisterExtension
     private final Terminal terminal = new Terminal();
 
     private final List<String> endCursors = new CopyOnWriteArrayList<>();
     private volatile boolean tooOld;
+    private volatile boolean taskStarts;
+    private volatile boolean taskHasRun;
 
     @Test
     void anExportNamesAnUnreadableMessageAndWritesTheOthers() throws IOException {
@@ -66,6 +73,18 @@ final class ChosenMessagesTest {
     }
 
     @Test
+    void aCountedMessageThatCanNoLongerBeJudgedIsReportedAsLeft() throws IOException {
+        taskStarts = true;
+
+        Ended ended = terminal.run(
+                "msg", "delete", "q", "--where", "receives > 3", "--yes", "--endpoints", terminal.serve(new Queue()));
+
+        assertThat(ended.out()).contains("0 deleted");
+        assertThat(ended.err()).contains("left in q: 1 message", "pause the queue");
+        assertThat(ended.code()).isEqualTo(ExitCode.CONDITION);
+    }
+
+    @Test
     void nodesThatWouldIgnoreTheEndAreRefused() throws IOException {
         tooOld = true;
 
@@ -86,6 +105,8 @@ final class ChosenMessagesTest {
                         .asException());
             } else if (request.hasNewest()) {
                 answer(page.setCursor(endCursors.isEmpty() ? END : "later").build(), out);
+            } else if (taskHasRun) {
+                answer(page.setFailed(6).build(), out);
             } else {
                 endCursors.add(request.getEndCursor());
                 page.setFailed(5).addMessagesBuilder();
@@ -110,7 +131,27 @@ final class ChosenMessagesTest {
         @Override
         public void discardMessages(DiscardMessagesRequest request, StreamObserver<DiscardMessagesResponse> out) {
             endCursors.add(request.getSelection().getEndCursor());
-            out.onError(Status.INVALID_ARGUMENT.asException());
+            if (taskStarts) {
+                taskHasRun = true;
+                answer(
+                        DiscardMessagesResponse.newBuilder()
+                                .setTaskHandle(HANDLE)
+                                .build(),
+                        out);
+            } else {
+                out.onError(Status.INVALID_ARGUMENT.asException());
+            }
+        }
+
+        @Override
+        public void listMessageMoveTasks(
+                ListMessageMoveTasksRequest request, StreamObserver<ListMessageMoveTasksResponse> out) {
+            ListMessageMoveTasksResponse.Builder tasks = ListMessageMoveTasksResponse.newBuilder();
+            tasks.addResultsBuilder()
+                    .setRedriveHandle(HANDLE)
+                    .setStatus("COMPLETED")
+                    .setDiscards(true);
+            answer(tasks.build(), out);
         }
 
         private static <T> void answer(T response, StreamObserver<T> out) {

@@ -139,7 +139,7 @@ abstract class ChosenCommands implements Callable<Integer> {
             confirm(question, done);
             MoveTask task = new MoveTask(client.services(), start.apply(chosen));
             ListMessageMoveTasksResultEntry end = follow(task, count.all(), done);
-            return report(chosen, end, done, result, out);
+            return report(chosen, count, end, done, result, out);
         });
     }
 
@@ -215,14 +215,18 @@ abstract class ChosenCommands implements Callable<Integer> {
 
     private int report(
             ChosenMessages chosen,
+            Count selected,
             ListMessageMoveTasksResultEntry end,
             String done,
             Map<String, Object> result,
             Output out) {
-        // The task knows only what its last pass has left so far, so an early end needs another count.
-        Count left = end.getStatus().equals("COMPLETED") ? new Count(0, 0, 0, 0) : chosen.count();
         long taken = end.getApproximateNumberOfMessagesMoved();
-        result.putAll(Fields.of(done, taken, "left", left.all(), "status", end.getStatus()));
+        long missing = Math.max(0, selected.all() - taken);
+        // The task does not know what it has left: consumers delete messages too, and it may have ended early.
+        Count left = missing == 0 ? new Count(0, 0, 0, 0) : chosen.count();
+        // A message keeps only its last failures, so its state at the count may be forgotten.
+        long unjudged = Math.min(missing, Math.max(0, left.failed() - selected.failed()));
+        result.putAll(Fields.of(done, taken, "left", left.all() + unjudged, "status", end.getStatus()));
         String undo = end.getDiscards() || taken == 0 ? "" : "\nto undo it: sluice dead undo " + end.getRedriveHandle();
         if (!end.getDiscards()) {
             result.put("redrive_handle", end.getRedriveHandle());
@@ -230,10 +234,19 @@ abstract class ChosenCommands implements Callable<Integer> {
         out.print(() -> result, () -> taken + " " + done + undo);
         if (left.all() > 0) {
             cluster.err()
-                    .println("sluice: left in " + queue.name() + ": " + ChosenMessages.messages(left.all())
-                            + left.states() + "; the task ended as "
+                    .println("sluice: left in " + queue.name() + ": "
+                            + (end.getStatus().equals("FAILED") ? "at least " : "")
+                            + ChosenMessages.messages(left.all()) + left.states() + "; the task ended as "
                             + (end.getStatus() + " " + end.getFailureReason()).strip());
         }
-        return left.all() > 0 ? ExitCode.CONDITION : ExitCode.OK;
+        if (unjudged > 0) {
+            cluster.err()
+                    .println("sluice: left in " + queue.name() + ": " + ChosenMessages.messages(unjudged)
+                            + " whose state at the count is no longer known, after too many further failures;"
+                            + " pause the queue, and repeat this command");
+        }
+        boolean whole =
+                missing == 0 || (left.all() + unjudged == 0 && !end.getStatus().equals("FAILED"));
+        return whole ? ExitCode.OK : ExitCode.CONDITION;
     }
 }
