@@ -117,6 +117,11 @@ final class RelocationChecker {
                 case QueueCommand.DeleteAndSend delete -> expectOutputs(delete, (QueueReply.Settled) reply, deletes);
                 case QueueCommand.Purge _, TabletCommand.DropResource _ ->
                     cleared.add(command.addressee().orElseThrow());
+                // A source learns from its refused offer that the queue was deleted.
+                case TabletCommand.Settle settle ->
+                    settle.replacements().stream()
+                            .filter(one -> one.tablet().equals(TabletId.CATALOG) && deleted.contains(one.resource()))
+                            .forEach(one -> cleared.add(one.resource()));
                 default -> {}
             }
         }
