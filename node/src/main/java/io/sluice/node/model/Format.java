@@ -151,6 +151,9 @@ public final class Format {
     /** A move can select any message of a queue by an expression, and can delete what it selects. */
     public static final int MOVES_BY_EXPRESSION = 16;
 
+    /** A move takes the first message of any FIFO group, and a refused message returns to its position in its group. */
+    public static final int FIFO_MOVES_BY_POSITION = 16;
+
     /** A queue can expire, and the creation of a queue that the catalog has does not bring its rows back. */
     public static final int QUEUE_EXPIRY = 16;
 

@@ -2,6 +2,7 @@ package io.sluice.node.machine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.QueueCommand;
@@ -25,6 +26,7 @@ import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.tablet.OutboxChannelRow;
 import io.sluice.node.state.tablet.TabletTables;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -142,6 +144,43 @@ final class MoveBoundsTest {
         assertThat(visible(DEAD)).isEqualTo(2);
         at(2_000, picked(second, 2, 3));
         assertThat(visible(DEAD)).isZero();
+    }
+
+    @Test
+    void aMoveTakesFreeMessageGroupsBehindMoreBusyOnesThanItRemembers() {
+        int busy = Limits.PASSED_GROUPS_MAX + 1;
+        for (ResourceId queue : List.of(DEAD, ORDERS)) {
+            at(
+                    0,
+                    new QueueCommand.Create(
+                            queue, queue + ".fifo", new TreeMap<>(Map.of("FifoQueue", "true")), new TreeMap<>()));
+        }
+        for (int group = 1; group <= busy; group++) {
+            sendInGroup("busy" + group, "a" + group);
+            at(0, new QueueCommand.Receive(DEAD, 1, OptionalLong.empty(), false));
+        }
+        sendInGroup("busy" + busy, "behind");
+        sendInGroup("free", "first");
+        sendInGroup("free", "second");
+        var to = new QueueCommand.Destination(ORDERS, FAR, "orders");
+        at(0, new QueueCommand.StartMove(DEAD, Optional.of(to), 0, Optional.of(BrowseFilter.ALL), Optional.empty()));
+
+        BrowseCursor from = BrowseCursor.START;
+        for (List<Long> page :
+                Lists.partition(LongStream.rangeClosed(1, busy + 3).boxed().toList(), busy)) {
+            BrowseCursor next = new BrowseCursor(page.getLast() + 1, 1, 1);
+            at(1_000, new QueueCommand.MoveSelected(DEAD, 1, from, page, next, true, page.size()));
+            from = next;
+        }
+
+        assertThat(visible(ORDERS)).as("the free group").isEqualTo(2);
+        assertThat(visible(DEAD)).as("the message behind one in flight").isOne();
+    }
+
+    private void sendInGroup(String group, String id) {
+        var message = new Outgoing(
+                Bytes.EMPTY, 1, OptionalLong.empty(), group, id, false, OptionalLong.empty(), Optional.empty());
+        at(0, new QueueCommand.Send(DEAD, List.of(message)));
     }
 
     private void channel(long next) {

@@ -224,7 +224,8 @@ public final class DeadCommands implements Runnable {
             name = "undo",
             mixinStandardHelpOptions = true,
             description = "Moves the messages of a redrive or a 'msg move' back, and waits for them."
-                    + " Those that were received since stay; it then exits with 4.")
+                    + " Those that were received since stay; it then exits with 4."
+                    + " In a FIFO queue they join the end of their message group.")
     static final class Undo implements Callable<Integer> {
         @Mixin
         private Cluster cluster;

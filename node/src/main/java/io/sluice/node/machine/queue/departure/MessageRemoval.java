@@ -35,6 +35,11 @@ public interface MessageRemoval {
     /** The message group of an existing message, if it has one. */
     Optional<String> group(long sequence);
 
+    /** Whether no earlier message must be delivered before this existing one. */
+    default boolean isFirstOfGroup(long sequence) {
+        return true;
+    }
+
     /** Removes a message that {@link #canTake} allows, or that is delayed. */
     MessageSnapshot take(long sequence);
 

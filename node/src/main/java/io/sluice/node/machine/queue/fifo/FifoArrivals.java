@@ -40,7 +40,7 @@ public final class FifoArrivals {
         queue.close();
     }
 
-    /** Returns a refused message to its old position: it had left as the first of its group. */
+    /** Returns a refused message to its old position. */
     public static void returned(MessageSnapshot snapshot, String from, QueueLedger home, ApplyContext context) {
 
         MessageSnapshot.Place place = snapshot.place().orElseThrow();

@@ -166,13 +166,13 @@ final class FifoDeliveries {
         int enough = before - (int) Math.min(before, groups.allowance(group).messages());
         boolean goesOn = true;
         while (goesOn && batch.missing() > enough) {
-            List<Long> sequences = returned(group, end, batch.missing() - enough);
+            List<Long> sequences = returned(group, Math.min(end, group.freshFloor()), batch.missing() - enough);
             goesOn = !sequences.isEmpty();
             for (int i = 0; goesOn && i < sequences.size(); i++) {
                 goesOn = give(group, sequences.get(i), batch, dueMillis);
             }
             if (sequences.isEmpty()) {
-                // Fresh messages come after all that were ever received, and so after any that is in flight.
+                // Fresh messages come after any that is in flight.
                 goesOn = free && group.fresh > 0 && give(group, group.firstFresh, batch, dueMillis);
             }
         }

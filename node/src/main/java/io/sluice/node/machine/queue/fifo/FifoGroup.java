@@ -1,5 +1,6 @@
 package io.sluice.node.machine.queue.fifo;
 
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.state.queue.FifoEntryRow;
 import io.sluice.node.state.queue.FifoGroupRow;
@@ -10,6 +11,10 @@ final class FifoGroup {
     final String name;
     final FifoGroupMessages returned;
     final FifoGroupMessages leased;
+
+    /** Whether a returned message waits for earlier fresh ones. Only one that a move took from among them has any. */
+    private final boolean byPosition;
+
     long delayed;
     long fresh;
     long firstFresh;
@@ -38,24 +43,26 @@ final class FifoGroup {
     /** Its share of the messages that the queue reports as available. */
     long offered;
 
-    private FifoGroup(long number, String name, FifoGroupMessages returned, FifoGroupMessages leased) {
+    private FifoGroup(long number, String name, FifoGroupMessages returned, FifoGroupMessages leased, int format) {
         this.number = number;
         this.name = name;
         this.returned = returned;
         this.leased = leased;
+        this.byPosition = format >= Format.FIFO_MOVES_BY_POSITION;
     }
 
     /** A group that has no row, because it has had no message, or none for a while. */
-    static FifoGroup begun(long number, String name) {
-        return new FifoGroup(number, name, FifoGroupMessages.empty(), FifoGroupMessages.empty());
+    static FifoGroup begun(long number, String name, int format) {
+        return new FifoGroup(number, name, FifoGroupMessages.empty(), FifoGroupMessages.empty(), format);
     }
 
-    static FifoGroup of(long number, FifoGroupRow row) {
+    static FifoGroup of(long number, FifoGroupRow row, int format) {
         FifoGroup group = new FifoGroup(
                 number,
                 row.name(),
                 new FifoGroupMessages(row.returned(), row.firstReturned()),
-                new FifoGroupMessages(row.leased(), row.firstLeased()));
+                new FifoGroupMessages(row.leased(), row.firstLeased()),
+                format);
         group.delayed = row.delayed();
         group.fresh = row.fresh();
         group.firstFresh = row.firstFresh();
@@ -131,12 +138,17 @@ final class FifoGroup {
      */
     long first() {
         long received = Math.min(returned.floor(), leased.floor());
-        return received == Long.MAX_VALUE ? firstFresh : received;
+        return received == Long.MAX_VALUE ? firstFresh : Math.min(received, freshFloor());
     }
 
     /** The first message of a ready group. */
     long head() {
-        return returned.isEmpty() ? firstFresh : returned.floor();
+        return returned.isEmpty() ? firstFresh : Math.min(returned.floor(), freshFloor());
+    }
+
+    /** Returned messages from this sequence on wait for a fresh one. */
+    long freshFloor() {
+        return byPosition && fresh > 0 ? firstFresh : Long.MAX_VALUE;
     }
 
     /** How many messages can be delivered at least, up to those of one receive. */

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 public final class FifoGroups {
     private final FifoLedger ledger;
     private final Tx tx;
+    private final int format;
     private final SortedMap<Long, FifoGroup> touched = new TreeMap<>();
 
     /** Those that were asked for since the last {@link #save()}; only they can have changed. */
@@ -39,7 +40,8 @@ public final class FifoGroups {
 
     private final GroupWakes wakes;
 
-    FifoGroups(FifoLedger ledger, Tx tx) {
+    FifoGroups(FifoLedger ledger, Tx tx, int format) {
+        this.format = format;
         this.ledger = ledger;
         this.tx = tx;
         this.wakes = new GroupWakes(ledger.base(), ledger.review, tx);
@@ -83,7 +85,7 @@ public final class FifoGroups {
         FifoGroup group = touched.computeIfAbsent(
                 number,
                 unused -> tx.get(FifoTables.GROUPS, key(number))
-                        .map(row -> FifoGroup.of(number, row))
+                        .map(row -> FifoGroup.of(number, row, format))
                         .orElseThrow(() -> new IllegalStateException("a message has no group: " + number)));
         unsaved.put(number, group);
         return group;
@@ -96,7 +98,7 @@ public final class FifoGroups {
             return of(known.get().number());
         }
         return begun.computeIfAbsent(name, unused -> {
-            FifoGroup group = FifoGroup.begun(ledger.nextGroup++, name);
+            FifoGroup group = FifoGroup.begun(ledger.nextGroup++, name, format);
             touched.put(group.number, group);
             unsaved.put(group.number, group);
             return group;

@@ -108,6 +108,14 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
         return queue.messages().get(sequence).map(row -> queue.groups().of(row.group()).name);
     }
 
+    @Override
+    public boolean isFirstOfGroup(long sequence) {
+        FifoGroup group =
+                queue.groups().of(queue.messages().get(sequence).orElseThrow().group());
+        queue.groups().find(group);
+        return group.first() == sequence;
+    }
+
     /**
      * Rows of older releases do not link to the message before: such a fresh message can be removed only at the head of
      * its group.

@@ -92,7 +92,7 @@ public final class FifoMessages {
         return sequence;
     }
 
-    /** Puts back a message that left as the first of its group: it is the first again, and visible. */
+    /** Puts a message back at the position that it had in its group, visible. */
     void restore(long sequence, String groupName, MessageRow message, FifoEntryRow received) {
         FifoGroup group = groups.of(groupName);
         ledger.base().stored().restore(tx, sequence, message);

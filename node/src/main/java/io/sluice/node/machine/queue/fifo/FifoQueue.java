@@ -16,7 +16,7 @@ public record FifoQueue(
     public static FifoQueue open(QueueLedger base, ApplyContext context) {
         Tx tx = context.tx();
         FifoLedger ledger = FifoLedger.of(tx, base);
-        FifoGroups groups = new FifoGroups(ledger, tx);
+        FifoGroups groups = new FifoGroups(ledger, tx, context.moment().format());
         FifoMessages messages = new FifoMessages(ledger, groups, tx, context.nowMillis());
         return new FifoQueue(
                 ledger,

@@ -95,7 +95,9 @@ public final class GroupQueries {
 
     private Head head(FifoGroupRow row) {
         long received = Math.min(row.firstReturned(), row.firstLeased());
-        long sequence = received == Long.MAX_VALUE ? row.firstFresh() : received;
+        long sequence = received == Long.MAX_VALUE || (row.fresh() > 0 && row.firstFresh() < received)
+                ? row.firstFresh()
+                : received;
         Optional<FifoEntryRow> entry = context.view().get(FifoTables.ENTRIES, key(sequence));
         boolean held =
                 entry.filter(one -> one.dueMillis() > context.nowMillis()).isPresent();

@@ -90,7 +90,8 @@ public final class SelectiveMoveStep {
             return true;
         }
         targets.addAll(selection.targets());
-        SkippedMessages skipped = new SkippedMessages(selection.pass());
+        SkippedMessages skipped =
+                new SkippedMessages(selection.pass(), context.moment().format());
         if (selection.isByExpression()
                 && !removal.reach(
                         command.sequences().stream().filter(skipped::isMeant).toList())) {
@@ -119,7 +120,7 @@ public final class SelectiveMoveStep {
             // Somebody has received it since the redrive that this one undoes.
             return;
         }
-        if (canTake && moved.count() < most && !skipped.blocks(group)) {
+        if (canTake && moved.count() < most && !skipped.blocks(group, () -> removal.isFirstOfGroup(sequence))) {
             if (row.terms().discards()) {
                 discard(sequence);
             } else {
@@ -168,7 +169,7 @@ public final class SelectiveMoveStep {
         SelectiveMove on = new SelectiveMove(
                 selection.filter(), command.next(), selection.scanned() + command.scanned(), false, targets, pass);
         // The end of a scan alone does not end the pass: the scanning node may have seen fewer messages than there are.
-        boolean over = skipped.isFull()
+        boolean over = skipped.endsPass()
                 || command.next().reaches(pass.until())
                 || (!command.more() && pass.until().equals(BrowseCursor.END));
         if (!over) {

@@ -1,6 +1,7 @@
 package io.sluice.node.machine.queue.move;
 
 import io.sluice.node.command.QueueCommand.MoveSelected;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.browse.BrowseCursor;
 import io.sluice.node.model.queue.browse.SelectivePass;
@@ -8,15 +9,18 @@ import io.sluice.node.state.queue.QueueTables;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /** The messages that one step of a selective move skips, added to those that its pass has skipped before. */
 final class SkippedMessages {
     private final SelectivePass pass;
     private final SortedSet<String> groups;
+    private final boolean goesOnWhenFull;
     private long passedOver;
     private boolean full;
 
-    SkippedMessages(SelectivePass pass) {
+    SkippedMessages(SelectivePass pass, int format) {
+        this.goesOnWhenFull = format >= Format.FIFO_MOVES_BY_POSITION;
         this.pass = pass;
         this.groups = new TreeSet<>(pass.groups());
         this.passedOver = pass.passedOver();
@@ -35,9 +39,19 @@ final class SkippedMessages {
         };
     }
 
-    /** Whether a message of this group was skipped, or may have been: then those behind it stay, too. */
-    boolean blocks(Optional<String> group) {
-        return group.isPresent() && (full || groups.contains(group.get()));
+    /**
+     * Whether a message of this group was skipped, or may have been: then those behind it stay, too.
+     *
+     * @param isFirst whether the message is the first of its group, and so behind none
+     */
+    boolean blocks(Optional<String> group, BooleanSupplier isFirst) {
+        if (group.isEmpty()) {
+            return false;
+        }
+        if (goesOnWhenFull && groups.size() == Limits.PASSED_GROUPS_MAX) {
+            return !isFirst.getAsBoolean();
+        }
+        return full || groups.contains(group.get());
     }
 
     /** Records a message that cannot be moved now. */
@@ -52,9 +66,9 @@ final class SkippedMessages {
         });
     }
 
-    /** Whether messages of more groups were skipped than can be remembered, so that this pass must end. */
-    boolean isFull() {
-        return full;
+    /** Whether messages of more groups were skipped than can be remembered, in a format that then ends the pass. */
+    boolean endsPass() {
+        return full && !goesOnWhenFull;
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.List;
  * @param passedOver selected messages that could not be moved, because they or earlier ones of their group were in
  *     flight or delayed; after the move has ended, the number that it left
  * @param groups message groups of these, at most {@code PASSED_GROUPS_MAX}; later messages of these groups are not
- *     moved in this pass, so that each group keeps its order
+ *     moved in this pass, so that each group keeps its order; once it is full, only the first of a group moves
  * @param notBeforeMillis log time before which the move does not continue
  * @param progressMillis log time at which the move last moved a message, or started
  */
