@@ -43,6 +43,11 @@ public interface KindRules {
     /** Runs bounded clean-up that is due in a resource. */
     default void sweep(ResourceId resource, ApplyContext context) {}
 
+    /** Whether the reply that was kept for a command no longer holds, so that its retry must run anew. */
+    default boolean isOutdated(Command command, Reply kept, ApplyContext context) {
+        return false;
+    }
+
     /** Adds to a reply what the rows hold and the log does not carry. */
     default Reply fill(View view, Command command, Reply reply) {
         return reply;

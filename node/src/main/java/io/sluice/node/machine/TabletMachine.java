@@ -176,7 +176,7 @@ public final class TabletMachine implements Machine {
             return run(item.command(), context);
         }
         Optional<Reply> first = window.find(context.tx(), requestId);
-        if (first.isPresent() && !wasUndone(first.get(), item, context)) {
+        if (first.isPresent() && !isOutdated(first.get(), item, context) && !wasUndone(first.get(), item, context)) {
             return first.get();
         }
         Reply reply = window.refusal(requestId).orElseGet(() -> run(item.command(), context));
@@ -184,6 +184,10 @@ public final class TabletMachine implements Machine {
             keep(requestId, reply, item.command(), context);
         }
         return reply;
+    }
+
+    private boolean isOutdated(Reply first, Entry.Item item, ApplyContext context) {
+        return kinds.stream().anyMatch(kind -> kind.isOutdated(item.command(), first, context));
     }
 
     /**

@@ -160,6 +160,9 @@ public final class Format {
     /** Accounts count their shards, quotas cover pipes, shards and dedicated tablets, and a cluster has more pipes. */
     public static final int PIPE_AND_SHARD_QUOTAS = 16;
 
+    /** The retry of a receive runs anew once a lease of its first attempt has ended. */
+    public static final int RETRIES_AFTER_LEASES = 16;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = 16;
 

@@ -1,5 +1,6 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
@@ -12,9 +13,12 @@ import io.sluice.node.machine.Effect;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.sim.QueueModel.Range;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -121,8 +125,12 @@ final class QueueOracle implements ReplyChecker {
     private void item(Entry.Item item, Reply reply) {
         Kept first = kept.get(item.requestId());
         if (first != null) {
-            Rule.REPLAY.holds(reply.equals(first.reply()), item, " was answered ", first.reply(), ", and now ", reply);
-            return;
+            Range lost = lostLeases(item.command(), first.reply());
+            if (reply.equals(first.reply())) {
+                Rule.Q3_LEASE_EXCLUSION.holds(lost.least() == 0, "a retry gets leases that have ended: ", reply);
+                return;
+            }
+            Rule.REPLAY.holds(lost.most() > 0, item, " was answered ", first.reply(), ", and now ", reply);
         }
         if (item.command() instanceof TabletCommand tablet) {
             tablet(tablet, reply);
@@ -133,8 +141,30 @@ final class QueueOracle implements ReplyChecker {
                 || (reply instanceof QueueReply.Received received
                         && received.messages().isEmpty());
         if (!item.requestId().equals(RequestId.NONE) && !nothingDone) {
-            kept.put(item.requestId(), new Kept(nowMillis, reply));
+            kept.putIfAbsent(item.requestId(), new Kept(nowMillis, reply));
         }
+    }
+
+    /** How many messages of a receive's reply are still in their queue, but no longer under its leases. */
+    private Range lostLeases(Command command, Reply reply) {
+        if (!(command instanceof QueueCommand.Receive receive
+                && reply instanceof QueueReply.Received received
+                && queues.containsKey(receive.queue()))) {
+            return new Range(0, 0);
+        }
+        QueueModel queue = Objects.requireNonNull(queues.get(receive.queue()));
+        long certain = 0;
+        long possible = 0;
+        for (Receipt receipt : received.receipts()) {
+            Message message = queue.messages.get(receipt.sequence());
+            if (message == null) {
+                possible += queue.maybeThere(receipt.sequence()) ? 1 : 0;
+            } else if (message.visible(nowMillis) || message.receives != receipt.lease()) {
+                certain += queue.maybeGone(message, nowMillis) ? 0 : 1;
+                possible++;
+            }
+        }
+        return new Range(certain, possible);
     }
 
     private void tablet(TabletCommand command, Reply reply) {

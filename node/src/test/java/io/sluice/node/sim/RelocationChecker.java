@@ -105,7 +105,7 @@ final class RelocationChecker {
             Command command = entry.items().get(i).command();
             Reply reply = replies.get(i);
             checkAnswer(tablet.id, command, reply);
-            checkRetry(entry.items().get(i).requestId(), reply);
+            checkRetry(entry.items().get(i).requestId(), command, reply);
             switch (reply instanceof Reply.Rejected ? new TabletCommand.NoOp() : command) {
                 case QueueCommand.Send send -> send.messages().forEach(one -> added.add(one.payload()));
                 case ScheduleCommand.Schedule schedule ->
@@ -228,19 +228,35 @@ final class RelocationChecker {
         }
     }
 
-    /** A retry gets the first answer or a rejection. A receive runs again only if its undo has come first. */
-    private void checkRetry(RequestId id, Reply reply) {
+    /** A retry gets the first answer or a rejection. Only a receive may run again. */
+    private void checkRetry(RequestId id, Command command, Reply reply) {
         if (id.equals(RequestId.NONE) || !reply.isKept() || abandoned.isPresent()) {
             return;
         }
         Reply first = firstReplies.putIfAbsent(id, reply);
-        if (first != null && id.generated()) {
-            boolean undone = first.isUndoable()
-                    && !firstReplies
-                            .computeIfAbsent(id.undo(), any -> Reply.Done.DONE)
-                            .equals(Reply.Done.DONE);
-            Rule.REPLAY.holds(first.equals(reply) != undone, id, " is answered ", first, " and then ", reply);
+        if (first == null || !id.generated()) {
+            return;
         }
+        if (!first.equals(reply)) {
+            Rule.REPLAY.holds(mayRunAgain(id, command, first), id, " is answered ", first, " and then ", reply);
+        } else if (first.isUndoable()) {
+            firstReplies.putIfAbsent(id.undo(), Reply.Done.DONE);
+            Rule.REPLAY.holds(!wasUndone(id), id, " was undone, and is answered ", reply, " again");
+        }
+    }
+
+    /** Whether a receive was undone, or has a message left whose lease may have ended. */
+    private boolean mayRunAgain(RequestId id, Command command, Reply first) {
+        return command instanceof QueueCommand.Receive receive
+                && first instanceof QueueReply.Received received
+                && (wasUndone(id)
+                        || received.receipts().stream()
+                                .anyMatch(one -> messageAt(receive.queue(), one.sequence())
+                                        .isPresent()));
+    }
+
+    private boolean wasUndone(RequestId id) {
+        return !firstReplies.getOrDefault(id.undo(), Reply.Done.DONE).equals(Reply.Done.DONE);
     }
 
     private void checkPayloads(ResourceId queue, QueueReply.Received leased, QueueReply.Received filled) {

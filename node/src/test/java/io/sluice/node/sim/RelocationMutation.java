@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
 /** Deliberate mistakes of relocation: the traps of its design. */
 enum RelocationMutation implements Mistake {
     /** A topic is told that a queue which has left is missing. */
-    TAKES_RELOCATED_FOR_DELETED(Rule.Q1_NO_ACKED_LOSS, Rule.T1_COMPLETENESS, Rule.RELOCATION) {
+    TAKES_RELOCATED_FOR_DELETED(Rule.T1_COMPLETENESS, Rule.Q1_NO_ACKED_LOSS, Rule.RELOCATION) {
         @Override
         public Reply reply(Reply reply, Command asked) {
             return asked instanceof TabletCommand.Deliver deliver

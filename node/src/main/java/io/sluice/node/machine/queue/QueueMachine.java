@@ -27,6 +27,7 @@ import io.sluice.node.machine.queue.standard.Deliveries;
 import io.sluice.node.machine.queue.standard.StandardSends;
 import io.sluice.node.machine.queue.standard.TenantChanges;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.Output;
 import io.sluice.node.model.QueueAttribute;
@@ -37,6 +38,7 @@ import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.ScheduleTables;
 import java.util.ArrayList;
@@ -213,6 +215,26 @@ public final class QueueMachine implements KindRules {
 
     private static void forgetKeys(QueueLedger ledger, ApplyContext context) {
         new SendKeys(ledger, context).forget(Limits.SETTLED_PER_ENTRY_MAX);
+    }
+
+    /** Once a lease has ended, another consumer may have the message, or may get it at any moment. */
+    @Override
+    public boolean isOutdated(Command command, Reply kept, ApplyContext context) {
+        return context.moment().format() >= Format.RETRIES_AFTER_LEASES
+                && command instanceof QueueCommand.Receive receive
+                && kept instanceof QueueReply.Received received
+                && received.receipts().stream().anyMatch(receipt -> hasLostLease(receive.queue(), receipt, context));
+    }
+
+    /** Whether the message is still in its queue, but no longer leased under this receipt. */
+    private static boolean hasLostLease(ResourceId queue, Receipt receipt, ApplyContext context) {
+        var key = new Keys.InResource(queue, receipt.sequence());
+        Tx tx = context.tx();
+        return tx.get(QueueTables.MESSAGE_STATES, key)
+                .map(row -> !row.isLeased(receipt.lease(), context.nowMillis()))
+                .or(() ->
+                        tx.get(FifoTables.ENTRIES, key).map(row -> !row.isLeased(receipt.lease(), context.nowMillis())))
+                .orElse(false);
     }
 
     @Override

@@ -152,4 +152,9 @@ public record FifoEntryRow(
     public ReceiveFailure failedAt(long nowMillis, String reason) {
         return new ReceiveFailure(receives(), lastReceivedMillis, nowMillis, history.holder(), reason);
     }
+
+    /** Whether this lease holds the message now: it has not ended, and there is no newer one. */
+    public boolean isLeased(long lease, long nowMillis) {
+        return state == State.LEASED && leases == lease && dueMillis > nowMillis;
+    }
 }

@@ -148,4 +148,9 @@ public record MessageStateRow(
             throw new IllegalStateException("no held state has the number " + number);
         }
     }
+
+    /** Whether this lease holds the message now: it has not ended, and there is no newer one. */
+    public boolean isLeased(long lease, long nowMillis) {
+        return state == State.LEASED && leases == lease && dueMillis > nowMillis;
+    }
 }

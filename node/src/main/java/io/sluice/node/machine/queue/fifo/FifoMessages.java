@@ -53,7 +53,7 @@ public final class FifoMessages {
 
     /** Whether the receipt with this lease number still holds its message. */
     boolean holds(FifoEntryRow row, long lease) {
-        return row.leases() == lease && row.state() == State.LEASED && row.dueMillis() > nowMillis;
+        return row.isLeased(lease, nowMillis);
     }
 
     /** Appends a message; returns its sequence. */

@@ -55,8 +55,7 @@ public final class HeldMessages implements Retention.Dropper {
     /** Whether a receipt holds its message now: the lease has not expired, and there is no newer one. */
     public boolean leases(Receipt receipt) {
         return find(receipt.sequence())
-                .filter(row ->
-                        row.state() == State.LEASED && row.leases() == receipt.lease() && row.dueMillis() > nowMillis)
+                .filter(row -> row.isLeased(receipt.lease(), nowMillis))
                 .isPresent();
     }
 
