@@ -41,7 +41,7 @@ public final class LaterCut {
                         .anyMatch(one -> one instanceof OutboxMessage.CopyPart part && part.last())) {
             arrivalIndex = entryIndex;
         }
-        if (command instanceof TabletCommand.Accept accept && bringsMore(accept) && cuts.isOwed(tablet, accept)) {
+        if (command instanceof TabletCommand.Accept accept && hasNewMessages(accept) && cuts.isOwed(tablet, accept)) {
             index = Math.max(index, entryIndex);
         }
         if (arrivalIndex > index && cuts.isOwed(tablet, command)) {
@@ -50,7 +50,7 @@ public final class LaterCut {
     }
 
     /** A repetition may come much later, and must not move the cut. */
-    private boolean bringsMore(TabletCommand.Accept accept) {
+    private boolean hasNewMessages(TabletCommand.Accept accept) {
         long before = expected.computeIfAbsent(accept.from(), from -> cuts.nextInInbox(from, tablet));
         long end = accept.first() + accept.messages().size();
         expected.put(accept.from(), Math.max(before, end));

@@ -74,7 +74,8 @@ final class QueueExpiry {
         QueueLedger ledger = found.get();
         if (!expires(ledger) || stored(context.tx(), queue).version() != version) {
             context.idle(effect(ledger, context.tx()));
-        } else if (ledger.inFlight() > 0 || Moves.running(context.tx(), queue).isPresent()) {
+        } else if (ledger.withConsumers() > 0
+                || Moves.running(context.tx(), queue).isPresent()) {
             store(ledger, 0, context);
         } else {
             rule.accept(ledger);

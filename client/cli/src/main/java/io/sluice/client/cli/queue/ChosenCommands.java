@@ -139,7 +139,11 @@ abstract class ChosenCommands implements Callable<Integer> {
             confirm(question, done);
             MoveTask task = new MoveTask(client.services(), start.apply(chosen));
             ListMessageMoveTasksResultEntry end = follow(task, count.all(), done);
-            return report(chosen, count, end, done, result, out);
+            Remainder left = Remainder.of(chosen, count, end.getApproximateNumberOfMessagesMoved());
+            report(end, left, done, result, out);
+            warn(end, left);
+            boolean whole = left.missing() == 0 || (left.all() == 0 && !hasFailed(end));
+            return whole ? ExitCode.OK : ExitCode.CONDITION;
         });
     }
 
@@ -213,40 +217,54 @@ abstract class ChosenCommands implements Callable<Integer> {
         return entry;
     }
 
-    private int report(
-            ChosenMessages chosen,
-            Count selected,
-            ListMessageMoveTasksResultEntry end,
-            String done,
-            Map<String, Object> result,
-            Output out) {
+    /**
+     * What a task has left of the selected messages.
+     *
+     * @param missing how many it has not taken; consumers may have deleted them
+     * @param matching those that a second count finds
+     * @param unjudged those whose failures before the first count are forgotten, because a message keeps only its last
+     */
+    private record Remainder(long missing, Count matching, long unjudged) {
+        static Remainder of(ChosenMessages chosen, Count selected, long taken) {
+            long missing = Math.max(0, selected.all() - taken);
+            Count matching = missing == 0 ? new Count(0, 0, 0, 0) : chosen.count();
+            return new Remainder(
+                    missing, matching, Math.min(missing, Math.max(0, matching.failed() - selected.failed())));
+        }
+
+        long all() {
+            return matching.all() + unjudged;
+        }
+    }
+
+    private static void report(
+            ListMessageMoveTasksResultEntry end, Remainder left, String done, Map<String, Object> result, Output out) {
         long taken = end.getApproximateNumberOfMessagesMoved();
-        long missing = Math.max(0, selected.all() - taken);
-        // The task does not know what it has left: consumers delete messages too, and it may have ended early.
-        Count left = missing == 0 ? new Count(0, 0, 0, 0) : chosen.count();
-        // A message keeps only its last failures, so its state at the count may be forgotten.
-        long unjudged = Math.min(missing, Math.max(0, left.failed() - selected.failed()));
-        result.putAll(Fields.of(done, taken, "left", left.all() + unjudged, "status", end.getStatus()));
+        result.putAll(Fields.of(done, taken, "left", left.all(), "status", end.getStatus()));
         String undo = end.getDiscards() || taken == 0 ? "" : "\nto undo it: sluice dead undo " + end.getRedriveHandle();
         if (!end.getDiscards()) {
             result.put("redrive_handle", end.getRedriveHandle());
         }
         out.print(() -> result, () -> taken + " " + done + undo);
-        if (left.all() > 0) {
+    }
+
+    private void warn(ListMessageMoveTasksResultEntry end, Remainder left) {
+        Count matching = left.matching();
+        if (matching.all() > 0) {
             cluster.err()
-                    .println("sluice: left in " + queue.name() + ": "
-                            + (end.getStatus().equals("FAILED") ? "at least " : "")
-                            + ChosenMessages.messages(left.all()) + left.states() + "; the task ended as "
+                    .println("sluice: left in " + queue.name() + ": " + (hasFailed(end) ? "at least " : "")
+                            + ChosenMessages.messages(matching.all()) + matching.states() + "; the task ended as "
                             + (end.getStatus() + " " + end.getFailureReason()).strip());
         }
-        if (unjudged > 0) {
+        if (left.unjudged() > 0) {
             cluster.err()
-                    .println("sluice: left in " + queue.name() + ": " + ChosenMessages.messages(unjudged)
-                            + " whose state at the count is no longer known, after too many further failures;"
+                    .println("sluice: left in " + queue.name() + ": " + ChosenMessages.messages(left.unjudged())
+                            + " that failed too often after the count to be matched again;"
                             + " pause the queue, and repeat this command");
         }
-        boolean whole =
-                missing == 0 || (left.all() + unjudged == 0 && !end.getStatus().equals("FAILED"));
-        return whole ? ExitCode.OK : ExitCode.CONDITION;
+    }
+
+    private static boolean hasFailed(ListMessageMoveTasksResultEntry end) {
+        return end.getStatus().equals("FAILED");
     }
 }

@@ -105,7 +105,7 @@ final class FifoDeliveries {
     }
 
     private Reply first(Receive command, long dueMillis) {
-        long room = ledger.base().settings().inFlightMax() - ledger.base().inFlight();
+        long room = ledger.base().settings().inFlightMax() - ledger.base().withConsumers();
         DeliveryQuota quota = ledger.base().allowance(nowMillis);
         int wanted = (int) Math.max(0, Math.min(command.messagesMax(), Math.min(room, quota.messages())));
         ReceiveBatch batch = new ReceiveBatch(wanted);

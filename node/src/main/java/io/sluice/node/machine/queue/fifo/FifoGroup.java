@@ -13,7 +13,7 @@ final class FifoGroup {
     final FifoGroupMessages leased;
 
     /** Whether a returned message waits for earlier fresh ones. Only one that a move took from among them has any. */
-    private final boolean byPosition;
+    private final boolean freshMayBeFirst;
 
     long delayed;
     long fresh;
@@ -48,7 +48,7 @@ final class FifoGroup {
         this.name = name;
         this.returned = returned;
         this.leased = leased;
-        this.byPosition = format >= Format.FIFO_MOVES_BY_POSITION;
+        this.freshMayBeFirst = format >= Format.FIFO_MOVES_BY_POSITION;
     }
 
     /** A group that has no row, because it has had no message, or none for a while. */
@@ -148,7 +148,7 @@ final class FifoGroup {
 
     /** Returned messages from this sequence on wait for a fresh one. */
     long freshFloor() {
-        return byPosition && fresh > 0 ? firstFresh : Long.MAX_VALUE;
+        return freshMayBeFirst && fresh > 0 ? firstFresh : Long.MAX_VALUE;
     }
 
     /** How many messages can be delivered at least, up to those of one receive. */

@@ -125,7 +125,7 @@ public final class FifoLedger {
      * What the queue can deliver. At its in-flight limit it delivers nothing and returns no error (AWS does the same).
      */
     Effect.Level level(long nowMillis) {
-        long room = Math.max(0, base.settings().inFlightMax() - base.inFlight());
+        long room = Math.max(0, base.settings().inFlightMax() - base.withConsumers());
         long forgetMillis = memoryMillis == Long.MAX_VALUE
                 ? Long.MAX_VALUE
                 : base.downtimes().after(memoryMillis, Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS);

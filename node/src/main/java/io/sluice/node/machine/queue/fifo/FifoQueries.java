@@ -36,7 +36,7 @@ public final class FifoQueries {
                 base.keys().count(),
                 withheld(ledger, context),
                 SizeLimits.size(context.view(), base),
-                base.leased() - base.inFlight());
+                base.waiting());
     }
 
     /**

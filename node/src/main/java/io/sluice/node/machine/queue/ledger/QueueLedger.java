@@ -196,7 +196,7 @@ public final class QueueLedger implements KeptKeys.Owner {
 
     /** What the limits set by the queue's owner allow at a log time. */
     public DeliveryQuota allowance(long nowMillis) {
-        return DeliveryQuota.of(delivery, inFlight(), nowMillis);
+        return DeliveryQuota.of(delivery, withConsumers(), nowMillis);
     }
 
     /** Visible messages that the owner's limits hold back, without those that are due and not yet processed. */
@@ -377,8 +377,13 @@ public final class QueueLedger implements KeptKeys.Owner {
     }
 
     /** The leased messages that consumers have. Only they take room under a limit of messages in flight. */
-    public long inFlight() {
+    public long withConsumers() {
         return leased - waiting;
+    }
+
+    /** The leased messages that wait for a retry. */
+    public long waiting() {
+        return waiting;
     }
 
     public long delayed() {
