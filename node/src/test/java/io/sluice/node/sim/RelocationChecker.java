@@ -245,14 +245,18 @@ final class RelocationChecker {
         }
     }
 
-    /** Whether a receive was undone, or has a message left whose lease may have ended. */
+    /** Whether a receive was undone, or may have a message left whose lease has ended. */
     private boolean mayRunAgain(RequestId id, Command command, Reply first) {
         return command instanceof QueueCommand.Receive receive
                 && first instanceof QueueReply.Received received
-                && (wasUndone(id)
-                        || received.receipts().stream()
-                                .anyMatch(one -> messageAt(receive.queue(), one.sequence())
-                                        .isPresent()));
+                && (wasUndone(id) || received.receipts().stream().anyMatch(one -> mayHave(receive.queue(), one)));
+    }
+
+    /** A refused dead letter can return to its queue within the entry that is checked. */
+    private boolean mayHave(ResourceId queue, Receipt receipt) {
+        return messageAt(queue, receipt.sequence()).isPresent()
+                || places.values().stream()
+                        .anyMatch(place -> place.isOnItsWay() && place.from().equals(queue));
     }
 
     private boolean wasUndone(RequestId id) {
