@@ -48,11 +48,7 @@ public record RelocationAdministration(PlacementAdministration placement) {
                     }
                     var ask = new CatalogCommand.BeginRelocation(
                             placed.resource(), dedicated, tablet, OptionalLong.empty());
-                    return catalog()
-                            .execute(TabletId.CATALOG, ask, deadlineNanos)
-                            .thenCompose(reply -> reply instanceof CatalogReply.RelocationTarget target
-                                    ? beginIfItFits(placed, dedicated, target.tablet(), deadlineNanos)
-                                    : CompletableFuture.completedFuture(reply));
+                    return catalog().begin(ask, target -> requireFit(placed, target, deadlineNanos), deadlineNanos);
                 })
                 .thenApply(reply -> reply instanceof Reply.Rejected rejected
                         ? refuse(rejected, name, tablet)
@@ -96,21 +92,13 @@ public record RelocationAdministration(PlacementAdministration placement) {
                         + ", has no room for a copy of the queue");
     }
 
-    private CompletableFuture<Reply> beginIfItFits(
-            CatalogReply.Placed placed, boolean dedicated, TabletId target, long deadlineNanos) {
+    /** Returns the queue's bytes, and fails if the target cannot take it. */
+    private CompletableFuture<Long> requireFit(CatalogReply.Placed placed, TabletId target, long deadlineNanos) {
         return requireCloseLogTimes(placed, target, deadlineNanos)
                 .thenCompose(done -> TabletSizes.of(
                         placed.resource(), query -> router().query(placed.tablet(), query, deadlineNanos)))
                 .thenCompose(size -> requireRoom(target, size.bytes() + MESSAGE_BYTES * size.messages(), deadlineNanos)
-                        .thenCompose(done -> catalog()
-                                .execute(
-                                        TabletId.CATALOG,
-                                        new CatalogCommand.BeginRelocation(
-                                                placed.resource(),
-                                                dedicated,
-                                                Optional.of(target),
-                                                OptionalLong.of(size.bytes())),
-                                        deadlineNanos)));
+                        .thenApply(done -> size.bytes()));
     }
 
     private CompletableFuture<Void> requireRoom(TabletId target, long bytes, long deadlineNanos) {
