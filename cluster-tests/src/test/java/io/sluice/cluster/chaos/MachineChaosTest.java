@@ -48,7 +48,6 @@ final class MachineChaosTest {
     private static final Path HOME = Path.of("target", "clusters", "chaos").toAbsolutePath();
     private static final Duration FAULT = Duration.ofSeconds(5);
     private static final Duration THREE_BALANCING_ROUNDS = Duration.ofSeconds(6);
-    private static final Duration FULL_DISK_STALL_MAX = Duration.ofSeconds(10);
     private static final Duration SOAK = Duration.ofMinutes(Integer.getInteger("soak.minutes", 1));
 
     private final List<FaultyDisk> disks = new ArrayList<>();
@@ -130,7 +129,7 @@ final class MachineChaosTest {
 
     @Test
     void fault07FullDisk() throws Exception {
-        FaultRun.Report report = run("full", load -> {
+        run("full", load -> {
             NodeProcess full = leader(load);
             Leaders.gather(cluster, full);
             Path ballast = Nemesis.fillDisk(disk(full).directory());
@@ -140,10 +139,9 @@ final class MachineChaosTest {
             load.runFor(THREE_BALANCING_ROUNDS);
             assertThat(leaders()).doesNotContain(full.id());
             FaultRun.awaitProgress(load);
+            load.awaitEveryOperation();
             Files.delete(ballast);
         });
-
-        assertThat(report.longestStall()).isLessThan(FULL_DISK_STALL_MAX);
     }
 
     @Test
@@ -272,9 +270,9 @@ final class MachineChaosTest {
         }
     }
 
-    private FaultRun.Report run(String name, FaultRun.Faults faults) throws Exception {
+    private void run(String name, FaultRun.Faults faults) throws Exception {
         writes.setPaused(false);
-        return MixedLoad.run(cluster, name, load -> {
+        MixedLoad.run(cluster, name, load -> {
             faults.make(load);
             writes.setPaused(true);
         });

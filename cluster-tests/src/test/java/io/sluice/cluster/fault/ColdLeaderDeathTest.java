@@ -19,7 +19,6 @@ final class ColdLeaderDeathTest {
     Stream<DynamicTest> nothingIsLostWithTheShippedCompilerOptions() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "cold-leader-killed", Fault.KILL_LEADER, 1)
                 .with(Load.STANDARD, Load.FIFO, Load.TOPIC, Load.STREAM)
-                .withoutStallLimit()
                 .run();
     }
 }

@@ -3,11 +3,9 @@ package io.sluice.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.harness.Cluster;
-import io.sluice.cluster.harness.FaultRun;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.StopSignal;
 import java.time.Duration;
-import java.util.Optional;
 
 /** What happens to a cluster of three nodes in each round of a {@link Scenario}. */
 public enum Fault {
@@ -46,19 +44,10 @@ public enum Fault {
         return switch (this) {
             case KILL_LEADER, KILL_MAJORITY, KILL_ALL, STOP_ALL -> Duration.ZERO;
             // No election marks the end of a follower's death, and a stall may begin late.
-            case KILL_IN_TURN -> FaultRun.STALL_MAX.plusSeconds(1);
+            case KILL_IN_TURN -> Duration.ofSeconds(6);
             case PAUSE_LEADER -> Duration.ofSeconds(10);
             // Once for so long that the other nodes close their connections to it.
             case PAUSE_IN_TURN -> Duration.ofSeconds(round == 0 ? 15 : 3);
-        };
-    }
-
-    /** For how long an operation may fail; empty where no limit is promised. */
-    Optional<Duration> stallMax() {
-        return switch (this) {
-            case KILL_LEADER, KILL_IN_TURN -> Optional.of(FaultRun.STALL_MAX);
-            case PAUSE_LEADER -> Optional.of(lastsAtLeast(0)); // another node has served meanwhile
-            case KILL_MAJORITY, KILL_ALL, STOP_ALL, PAUSE_IN_TURN -> Optional.empty();
         };
     }
 

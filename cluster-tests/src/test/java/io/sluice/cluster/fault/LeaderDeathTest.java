@@ -20,11 +20,9 @@ final class LeaderDeathTest {
     Stream<DynamicTest> underOneLoadOfEachKind() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "leader-killed-once", Fault.KILL_LEADER, 1)
                 .with(Load.STANDARD, Load.FIFO, Load.TOPIC, Load.STREAM)
-                .withoutStallLimit()
                 .run();
     }
 
-    /** No operation fails for five seconds. */
     @TestFactory
     @Tag("ci")
     Stream<DynamicTest> underAllLoads() throws InterruptedException {

@@ -3,22 +3,18 @@ package io.sluice.cluster.fault;
 import io.sluice.cluster.fault.Rounds.Step;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.NodeProcess;
-import java.time.Duration;
-import java.util.Optional;
 
 /** What one {@link Check} sees of the fault that it shares with the others. For that check's thread only. */
 public final class Outage {
     private final Rounds rounds;
     private final String scenario;
     private final int checks;
-    private final Optional<Duration> stallMax;
     private int phase;
 
-    Outage(Rounds rounds, String scenario, int checks, Optional<Duration> stallMax) {
+    Outage(Rounds rounds, String scenario, int checks) {
         this.rounds = rounds;
         this.scenario = scenario;
         this.checks = checks;
-        this.stallMax = stallMax;
     }
 
     public Cluster cluster() {
@@ -59,11 +55,6 @@ public final class Outage {
 
     Fault fault() {
         return rounds.fault();
-    }
-
-    /** For how long an operation may fail; empty where no limit is asserted. */
-    Optional<Duration> stallMax() {
-        return stallMax;
     }
 
     /** How often the fault is made. */

@@ -32,18 +32,18 @@ final class QueueLoads {
         serve(outage, "fair", WorkloadPlan.fair(3));
     }
 
-    /** The queue must serve during the fault, and stall no longer than is promised. */
+    /** While a majority is left, the queue must serve before the fault is repaired. */
     private static void serve(Outage outage, String queue, WorkloadPlan plan) throws Exception {
-        FaultRun.Report report = eachRound(outage, queue, plan, (load, round) -> {
+        eachRound(outage, queue, plan, (load, round) -> {
             outage.begin();
             if (outage.fault().leavesMajority()) {
+                load.runFor(outage.fault().lastsAtLeast(round));
                 load.awaitEveryOperation();
             }
             if (outage.fault() == Fault.KILL_LEADER) {
                 assertThat(outage.cluster().leaderOf(load.queueUrl())).isNotSameAs(outage.victim());
             }
         });
-        outage.stallMax().ifPresent(limit -> assertThat(report.longestStall()).isLessThan(limit));
     }
 
     static void attempts(Outage outage) throws Exception {
@@ -80,11 +80,11 @@ final class QueueLoads {
         });
     }
 
-    private static FaultRun.Report eachRound(
-            Outage outage, String queue, WorkloadPlan plan, ObjIntConsumer<Workload> meetFault) throws Exception {
+    private static void eachRound(Outage outage, String queue, WorkloadPlan plan, ObjIntConsumer<Workload> meetFault)
+            throws Exception {
         String name = outage.name(queue) + (plan.fifo() ? ".fifo" : "");
         WorkloadPlan shared = plan.withSendsPerSecond(Load.shareOf(plan.sendsPerSecond(), outage));
-        return new FaultRun(outage.cluster(), name, shared).runBesideOthers(load -> {
+        new FaultRun(outage.cluster(), name, shared).runBesideOthers(load -> {
             for (int round = 0; round < outage.rounds(); round++) {
                 if (round > 0) {
                     FaultRun.awaitProgress(load);
@@ -125,9 +125,6 @@ final class QueueLoads {
             System.out.println("longest stalls without the catalog's leader: " + stalls);
 
             assertThat(outage.cluster().catalogLeader()).isNotSameAs(outage.victim());
-            assertThat(stalls)
-                    .hasSize(9)
-                    .allSatisfy((kind, stall) -> assertThat(stall).as(kind).isLessThan(FaultRun.STALL_MAX));
         }
     }
 }

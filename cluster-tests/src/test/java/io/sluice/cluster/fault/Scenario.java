@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +34,6 @@ public final class Scenario {
     private final Fault fault;
     private final int roundCount;
     private final Map<String, Check> checks = new LinkedHashMap<>();
-    private Optional<Duration> stallMax;
 
     /** The names of resources begin with {@code name}. The fault is made {@code rounds} times. */
     public Scenario(Cluster cluster, String name, Fault fault, int rounds) {
@@ -43,13 +41,6 @@ public final class Scenario {
         this.name = name;
         this.fault = fault;
         this.roundCount = rounds;
-        this.stallMax = fault.stallMax();
-    }
-
-    /** For cold nodes and busy machines: the loads must recover, but no time is asserted. */
-    Scenario withoutStallLimit() {
-        stallMax = Optional.empty();
-        return this;
     }
 
     public Scenario with(String expectation, Check check) {
@@ -90,7 +81,7 @@ public final class Scenario {
     }
 
     private Outage run(String expectation, Check check, Rounds rounds) throws Exception {
-        Outage outage = new Outage(rounds, name, checks.size(), stallMax);
+        Outage outage = new Outage(rounds, name, checks.size());
         try {
             check.run(outage);
         } finally {

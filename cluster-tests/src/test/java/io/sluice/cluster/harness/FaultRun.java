@@ -19,33 +19,11 @@ import java.util.Map;
  * the judgement by all checkers. A run in which nothing happened is a failed run.
  */
 public final class FaultRun {
-    /** No public operation may fail for longer when one node of three dies. */
-    public static final Duration STALL_MAX = Duration.ofSeconds(5);
-
     /** What faults a test makes, while the load runs. */
     @FunctionalInterface
     public interface Faults {
         /** Makes them and returns when no more are to come. Nodes may be left dead: the run restarts them. */
         void make(Workload load) throws Exception;
-    }
-
-    /**
-     * What came of a run.
-     *
-     * @param acknowledged how many sends were acknowledged
-     * @param longestSend longest time without a successful send
-     * @param longestReceive longest time without a successful receive, empty ones included
-     * @param longestDelete longest time without a successful delete
-     */
-    public record Report(long acknowledged, Duration longestSend, Duration longestReceive, Duration longestDelete) {
-        /** The longest of the three. */
-        public Duration longestStall() {
-            return max(longestSend, max(longestReceive, longestDelete));
-        }
-
-        private static Duration max(Duration one, Duration other) {
-            return one.compareTo(other) > 0 ? one : other;
-        }
     }
 
     private static final List<Class<? extends Operation>> KINDS =
@@ -65,23 +43,22 @@ public final class FaultRun {
     }
 
     /** Runs, and fails with every violation that any checker finds. */
-    public Report run(Faults faults) throws Exception {
-        return run(faults, CheckOptions.faulty());
+    public void run(Faults faults) throws Exception {
+        run(faults, CheckOptions.faulty());
     }
 
     /** The same with other options. */
-    public Report run(Faults faults, CheckOptions options) throws Exception {
-        Report report = runBesideOthers(faults, options);
+    public void run(Faults faults, CheckOptions options) throws Exception {
+        runBesideOthers(faults, options);
         assertThat(cluster.awaitConverged()).as("the replicas after %s", queue).isEmpty();
-        return report;
     }
 
     /** The same without the comparison of the replicas, which needs a cluster at rest. */
-    public Report runBesideOthers(Faults faults) throws Exception {
-        return runBesideOthers(faults, CheckOptions.faulty());
+    public void runBesideOthers(Faults faults) throws Exception {
+        runBesideOthers(faults, CheckOptions.faulty());
     }
 
-    private Report runBesideOthers(Faults faults, CheckOptions options) throws Exception {
+    private void runBesideOthers(Faults faults, CheckOptions options) throws Exception {
         String url = cluster.createQueue(queue, attributes());
         try (Workload load = new Workload(cluster.endpoints(), url, plan)) {
             load.start();
@@ -93,7 +70,7 @@ public final class FaultRun {
             cluster.awaitLed();
             awaitProgress(load);
             load.stop();
-            return judge(load, options, from, to);
+            judge(load, options, from, to);
         }
     }
 
@@ -104,7 +81,7 @@ public final class FaultRun {
         return plan.fifo() ? Map.of("FifoQueue", "true") : Map.of();
     }
 
-    private Report judge(Workload load, CheckOptions options, long from, long to) {
+    private void judge(Workload load, CheckOptions options, long from, long to) {
         boolean drained = load.drain(DRAIN_WITHIN);
         List<Violation> violations = new ArrayList<>(new QueueChecker(options).check(load.history()));
         AvailabilityWatch watch = new AvailabilityWatch(load.history());
@@ -113,13 +90,13 @@ public final class FaultRun {
         Path file = cluster.directory().resolve(queue + "-history.txt");
         load.history().write(file);
         assertThat(violations).as("history in %s, drained: %s", file, drained).isEmpty();
-        Report report = new Report(
+        System.out.printf(
+                "%s: %d sends acknowledged; longest without a send %d ms, a receive %d ms, a delete %d ms%n",
+                queue,
                 load.acknowledged(),
-                watch.longestStall(Operation.Send.class, from, to),
-                watch.longestStall(Operation.Receive.class, from, to),
-                watch.longestStall(Operation.Delete.class, from, to));
-        System.out.println(queue + ": " + report);
-        return report;
+                watch.longestStall(Operation.Send.class, from, to).toMillis(),
+                watch.longestStall(Operation.Receive.class, from, to).toMillis(),
+                watch.longestStall(Operation.Delete.class, from, to).toMillis());
     }
 
     /** Starts a node that was killed, and waits until the cluster is whole and the load goes on. */

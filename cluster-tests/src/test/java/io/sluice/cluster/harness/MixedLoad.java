@@ -20,13 +20,13 @@ public final class MixedLoad {
     private MixedLoad() {}
 
     /** Makes faults under load; fails if anything is lost, invented, repeated or out of order. */
-    public static FaultRun.Report run(Cluster cluster, String name, FaultRun.Faults faults) throws Exception {
+    public static void run(Cluster cluster, String name, FaultRun.Faults faults) throws Exception {
         try (SluiceClient client = cluster.client();
                 FanoutLoad topic = FanoutLoad.start(
                         new TopicTarget(client, new TopicTarget.Shape(2, 1, TopicTarget.Delivery.RAW, true)), LOAD);
                 FanoutLoad stream = FanoutLoad.start(new StreamTarget(client, 3, 1, Duration.ofMillis(500)), LOAD);
                 GroupLoad group = new GroupLoad(cluster, client, name + "-group")) {
-            return new FaultRun(cluster, name + ".fifo", QUEUE).run(load -> {
+            new FaultRun(cluster, name + ".fifo", QUEUE).run(load -> {
                 faults.make(load);
                 new Operator(cluster).awaitSettled();
                 topic.stop();
