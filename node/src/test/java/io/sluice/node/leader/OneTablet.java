@@ -66,7 +66,11 @@ public final class OneTablet implements Tablets {
     }
 
     public Reply apply(Command command) {
-        Entry entry = new Entry(nowMillis, List.of(new Entry.Item(RequestId.NONE, command)));
+        return apply(RequestId.NONE, command);
+    }
+
+    private Reply apply(RequestId requestId, Command command) {
+        Entry entry = new Entry(nowMillis, List.of(new Entry.Item(requestId, command)));
         var result = store.write(tx -> BoundedWork.apply(machine, tx, 1, ++index, entry));
         effects.addAll(result.effects());
         result.effects().forEach(ear);
@@ -86,7 +90,7 @@ public final class OneTablet implements Tablets {
         if (deposed) {
             return CompletableFuture.failedFuture(ProposeFailure.notLeader("deposed", Optional.empty()));
         }
-        Reply reply = apply(command);
+        Reply reply = apply(requestId, command);
         CompletableFuture<Reply> answer = new CompletableFuture<>();
         answering.execute(() -> answer.complete(reply));
         return answer;
@@ -157,7 +161,7 @@ public final class OneTablet implements Tablets {
 
     @Override
     public boolean answered(TabletId tablet, RequestId requestId) {
-        return false;
+        return machine.answered(requestId);
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ final class LongPolls {
     private final Timer timer;
     private final LongPollLimit.Share share;
     private final LeaderConfirmations confirmations;
+    private final Predicate<RequestId> answered;
     private final Function<ForwardedCommand, CompletableFuture<Reply>> propose;
     private final Deque<Poll> parked = new ArrayDeque<>();
     /** The latest poll of each request id, for a caller that lost its reply and retries. */
@@ -72,6 +74,7 @@ final class LongPolls {
      * @param logMillis log time, which decides when something is due
      * @param steadyMillis milliseconds since an arbitrary moment, for wait times, because log time can run more slowly
      * @param limit limit on the waiting polls of the whole node
+     * @param answered whether the tablet has kept a reply for a request
      */
     LongPolls(
             Effect.Level level,
@@ -80,6 +83,7 @@ final class LongPolls {
             Timer timer,
             LongPollLimit limit,
             LeaderConfirmations confirmations,
+            Predicate<RequestId> answered,
             Function<ForwardedCommand, CompletableFuture<Reply>> propose) {
         this.level = level;
         this.logMillis = logMillis;
@@ -87,6 +91,7 @@ final class LongPolls {
         this.timer = timer;
         this.share = limit.shareOf(level.resource());
         this.confirmations = confirmations;
+        this.answered = answered;
         this.propose = propose;
     }
 
@@ -254,14 +259,15 @@ final class LongPolls {
     /** Handles the reply to a proposed poll. If it found nothing and has time left, it waits again. */
     private void came(Poll poll, @Nullable Reply reply, @Nullable Throwable failure) {
         List<Poll> through;
-        boolean again;
+        boolean vain = reply instanceof QueueReply.Received received && received.count() == 0;
+        // A kept reply whose messages were deleted stays empty. To ask again would keep messages from other polls.
+        boolean again = vain && !answered.test(poll.call.requestId());
         synchronized (this) {
             claimed -= poll.wanted;
-            boolean vain = reply instanceof QueueReply.Received received && received.count() == 0;
             if (failure == null && poll.piggybacked == vain) {
                 piggybackingPays = !vain;
             }
-            again = vain
+            again = again
                     && !closed
                     && steadyMillis.getAsLong() < poll.untilMillis
                     && !poll.isUnheard()

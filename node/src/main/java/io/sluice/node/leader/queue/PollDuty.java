@@ -13,6 +13,7 @@ import io.sluice.node.leader.LeaderContext;
 import io.sluice.node.leader.OutboxDispatcher;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.raft.api.PiggybackedReceive;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -67,9 +68,7 @@ public final class PollDuty implements Duty {
         LongPolls polls = queues.computeIfAbsent(queue, this::polls);
         // Without a long-poll queue the resource does not exist here, and the state machine rejects the command. A
         // retry of a poll that was already answered must get the stored reply, whatever is visible now.
-        if (polls == null
-                || ((polls.idle() || call.callerGone().isDone())
-                        && context.tablets().answered(context.tablet(), call.requestId()))) {
+        if (polls == null || ((polls.idle() || call.callerGone().isDone()) && answered(call.requestId()))) {
             return propose(call);
         }
         return call.command().mayRepeatPoll()
@@ -77,6 +76,10 @@ public final class PollDuty implements Duty {
                         () -> propose(call),
                         () -> polls.enter(call, call.command().messagesWanted()))
                 : polls.enter(call, call.command().messagesWanted());
+    }
+
+    private boolean answered(RequestId requestId) {
+        return context.tablets().answered(context.tablet(), requestId);
     }
 
     @Override
@@ -136,6 +139,7 @@ public final class PollDuty implements Duty {
                 context.timer(),
                 limit,
                 confirmations,
+                this::answered,
                 this::propose);
     }
 

@@ -51,6 +51,7 @@ final class LongPollSimulationTest {
             timer,
             new LongPollLimit(LongPollLimit.MAX, queue -> Optional.empty(), () -> {}),
             new LeaderConfirmations(new OneTablet().context(new TabletId(1), Runnable::run)),
+            id -> false,
             this::propose);
     private long visible;
     private long received;

@@ -43,8 +43,8 @@ class LongPollsTest {
             new LongPollLimit(3, queue -> Optional.ofNullable(owners.get(queue)), refusedByQuota::incrementAndGet);
     private final LeaderConfirmations confirmations =
             new LeaderConfirmations(new OneTablet().context(new TabletId(1), Runnable::run));
-    private final LongPolls longPolls =
-            new LongPolls(level(0), timer::nowMillis, timer::nowMillis, timer, limit, confirmations, call -> {
+    private final LongPolls longPolls = new LongPolls(
+            level(0), timer::nowMillis, timer::nowMillis, timer, limit, confirmations, id -> false, call -> {
                 CompletableFuture<Reply> reply = new CompletableFuture<>();
                 proposed.add(reply);
                 return reply;
@@ -73,6 +73,7 @@ class LongPollsTest {
                 timer,
                 limit,
                 confirmations,
+                id -> false,
                 call -> new CompletableFuture<>());
         CompletableFuture<Reply> first = longPolls.enter(poll(10, 5_000), 10);
         var unused = List.of(longPolls.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10));
@@ -122,6 +123,7 @@ class LongPollsTest {
                 timer,
                 limit,
                 confirmations,
+                id -> false,
                 call -> new CompletableFuture<>());
     }
 
@@ -134,6 +136,7 @@ class LongPollsTest {
                 timer,
                 limit,
                 confirmations,
+                id -> false,
                 call -> new CompletableFuture<>());
         var unused = List.of(
                 other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10));
@@ -162,6 +165,7 @@ class LongPollsTest {
                 timer,
                 limit,
                 confirmations,
+                id -> false,
                 call -> new CompletableFuture<>());
         var unused = List.of(
                 other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10), other.enter(poll(10, 9_000), 10));
