@@ -106,6 +106,7 @@ final class PipeCluster {
         router.form();
         heartbeats = new SimulatedHeartbeats(router);
         Map<TabletId, SimulatedCluster> data = Map.of(ONE, router.tablet(ONE), TWO, router.tablet(TWO));
+        data.values().forEach(tablet -> tablet.entriesPerSizeCheck = 16);
         new SimulatedDispatcher(ONE, TWO, data, router.tasks, router.random, queue -> Optional.empty()).begin();
         new SimulatedDispatcher(TWO, ONE, data, router.tasks, router.random, queue -> Optional.empty()).begin();
         api = newNode(0, () -> {}, ByteBuffer.allocate(RunningSteps.BYTES));

@@ -23,10 +23,13 @@ import java.util.function.Consumer;
  */
 final class SimulatedCluster {
     private static final int ENTRY_ITEMS_MAX = 8;
-    private static final int DIGEST_EVERY = 16;
+    private static final int SIZE_CHECKS_PER_DIGEST = 16;
 
     final List<SimulatedReplica> replicas;
     final SimulatedLog log = new SimulatedLog();
+
+    /** Size checks and digests read all rows, so a simulation with thousands of messages makes fewer of them. */
+    long entriesPerSizeCheck = 1;
 
     private final ReplyChecker checker;
     private final DeterministicTasks tasks;
@@ -235,7 +238,9 @@ final class SimulatedCluster {
             } else {
                 history.add("applied ", slot.index(), ": ", applied.filled());
                 lastFilled = applied.filled();
-                replica.checkSizes();
+                if (slot.index() % entriesPerSizeCheck == 0) {
+                    replica.checkSizes();
+                }
                 checker.applied(
                         EntryCodec.decode(new Bytes(slot.bytes().array())),
                         applied.result(),
@@ -243,7 +248,7 @@ final class SimulatedCluster {
                         replica.store());
             }
         }
-        if (slot.index() % DIGEST_EVERY == 0) {
+        if (slot.index() % (entriesPerSizeCheck * SIZE_CHECKS_PER_DIGEST) == 0) {
             String digest = replica.store().read(StateDigest::of);
             same(
                     digest,
