@@ -10,7 +10,7 @@ enum Load implements Check {
     PURGE("a purge of a standard queue is a point in time", outage -> QueueLoads.purge(outage, false)),
     FIFO_PURGE("a purge of a FIFO queue is a point in time", outage -> QueueLoads.purge(outage, true)),
     DEAD_LETTERS("dead letters and moves keep each message in one place", QueueLoads::deadLetters),
-    EVERY_OPERATION("no operation on queues stalls for long", QueueLoads::everyOperation),
+    EVERY_OPERATION("each operation on queues still succeeds", QueueLoads::everyOperation),
     TOPIC("a standard topic delivers everything once", outage -> FanoutLoads.topic(outage, false)),
     FIFO_TOPIC("a FIFO topic delivers everything once and in order", outage -> FanoutLoads.topic(outage, true)),
     STREAM("each reader of a stream gets everything once and in order", FanoutLoads::stream);
