@@ -26,6 +26,7 @@ final class HandMadeHistory {
     private String requestId = "";
     private String attemptId = "";
     private int messagesMax = MESSAGES_MAX;
+    private long callMillis = CALL_MILLIS;
     private Place place = Place.NONE;
 
     History history() {
@@ -35,6 +36,12 @@ final class HandMadeHistory {
     /** Outcome of the next operation only. */
     HandMadeHistory but(Outcome next) {
         outcome = next;
+        return this;
+    }
+
+    /** Duration of the next operation only. */
+    HandMadeHistory lasting(long millis) {
+        callMillis = millis;
         return this;
     }
 
@@ -162,7 +169,8 @@ final class HandMadeHistory {
     }
 
     private Call call(long at) {
-        Call call = new Call("actor", "n1", requestId, nanos(at), nanos(at + CALL_MILLIS), outcome, "");
+        Call call = new Call("actor", "n1", requestId, nanos(at), nanos(at + callMillis), outcome, "");
+        callMillis = CALL_MILLIS;
         outcome = Outcome.OK;
         requestId = "";
         return call;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** A history, sorted by message. */
 final class MessageTimelines {
@@ -28,6 +29,8 @@ final class MessageTimelines {
     private final Map<String, PurgeSpan> purges = new LinkedHashMap<>();
     private final List<Receive> unanswered = new ArrayList<>();
     private final Map<String, Set<String>> shown = new HashMap<>();
+    /** The last attempt of each logical receive that took longer than its visibility timeout. */
+    private final Map<String, Receive> slowReceives = new HashMap<>();
 
     MessageTimelines(List<Operation> operations) {
         this.operations = List.copyOf(operations);
@@ -66,16 +69,28 @@ final class MessageTimelines {
 
     private void sortPurge(Call call) {
         if (call.mayHaveActed()) {
-            String logical = call.requestId().isEmpty() ? call.toString() : call.requestId();
             long until = call.isOk() ? call.completeNanos() : Long.MAX_VALUE;
-            purges.merge(logical, new PurgeSpan(firstInvokeNanos(call), until), PurgeSpan::merge);
+            purges.merge(logical(call), new PurgeSpan(firstInvokeNanos(call), until), PurgeSpan::merge);
         }
+    }
+
+    private static String logical(Call call) {
+        return call.requestId().isEmpty() ? call.toString() : call.requestId();
+    }
+
+    /** How many leases can have begun and ended, one after the other, since the first attempt of a receive. */
+    private long leasesWithin(Receive receive) {
+        long nanos = receive.call().completeNanos() - firstInvokeNanos(receive.call());
+        return TimeUnit.NANOSECONDS.toSeconds(nanos) / Math.max(1, receive.visibilitySeconds());
     }
 
     private void sortReceive(Receive receive) {
         receives.add(receive);
         if (receive.call().outcome() == Outcome.UNKNOWN) {
             unanswered.add(receive);
+        }
+        if (leasesWithin(receive) > 0) {
+            slowReceives.put(logical(receive.call()), receive);
         }
         for (Delivery delivery : receive.deliveries()) {
             story(delivery.messageId()).delivered(delivery, lease(receive, delivery));
@@ -138,7 +153,8 @@ final class MessageTimelines {
      * How many leases of a message may have been granted before this time to receives that never saw them. An
      * answer to a later attempt rules one out only when it shows the message: an empty answer is not kept, so
      * that an earlier attempt which a frozen node held back can still act, and a kept answer leaves out what
-     * somebody else has received and deleted since.
+     * somebody else has received and deleted since. A receive that outlasts its visibility timeout can also miss
+     * leases: a retry, by its caller or by a node, runs anew once they have ended.
      */
     long hiddenLeasesMax(String messageId, long beforeNanos) {
         Set<String> requests = new HashSet<>();
@@ -154,7 +170,11 @@ final class MessageTimelines {
                 requests.add(request);
             }
         }
-        return requests.size() + anonymous;
+        long ended = slowReceives.values().stream()
+                .filter(receive -> firstInvokeNanos(receive.call()) < beforeNanos)
+                .mapToLong(this::leasesWithin)
+                .sum();
+        return requests.size() + anonymous + ended;
     }
 
     /** True when no receive can have been granted a lease of the message before this time and not seen it. */

@@ -238,6 +238,32 @@ final class QueueCheckerTest {
     }
 
     @Test
+    void q6AllowsALeaseThatEndedWhileANodeRetriedTheReceive() {
+        given.send(0, "a").lasting(2200).receive(100, 2, "a", 2);
+        given.delete(2400, "a", 2).count(5000, 0, 0, 0);
+
+        assertThat(violations()).isEmpty();
+    }
+
+    @Test
+    void q6AllowsALeaseThatEndedBeforeTheRetryThatGotTheMessage() {
+        given.send(0, "a");
+        given.as("r1").but(Outcome.UNKNOWN).receiveNothing(50);
+        given.as("r1").receive(2200, 2, "a", 2);
+        given.delete(2400, "a", 2).count(5000, 0, 0, 0);
+
+        assertThat(violations()).isEmpty();
+    }
+
+    @Test
+    void q6CatchesMoreLeasesThanFitIntoASlowReceive() {
+        given.send(0, "a").lasting(2200).receive(100, 2, "a", 3);
+        given.delete(2400, "a", 3).count(5000, 0, 0, 0);
+
+        assertThat(rules()).containsExactly("Q6");
+    }
+
+    @Test
     void q6CatchesAReceiptThatIsGivenToTwoReceives() {
         given.send(0, "a").receive(100, 30, "a", 1).receive(200, 30, "a", 1).delete(300, "a", 1);
         given.count(5000, 0, 0, 0);
