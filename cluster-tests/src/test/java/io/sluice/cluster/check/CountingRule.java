@@ -35,8 +35,7 @@ final class CountingRule implements Rule {
         if (!receive.attemptId().isEmpty()) {
             return "attempt " + receive.attemptId();
         }
-        String request = receive.call().requestId();
-        return request.isEmpty() ? receive.call().toString() : request;
+        return MessageTimelines.requestKey(receive.call());
     }
 
     private static void checkStory(MessageTimelines stories, MessageTimeline story, Consumer<Violation> report) {

@@ -70,11 +70,12 @@ final class MessageTimelines {
     private void sortPurge(Call call) {
         if (call.mayHaveActed()) {
             long until = call.isOk() ? call.completeNanos() : Long.MAX_VALUE;
-            purges.merge(logical(call), new PurgeSpan(firstInvokeNanos(call), until), PurgeSpan::merge);
+            purges.merge(requestKey(call), new PurgeSpan(firstInvokeNanos(call), until), PurgeSpan::merge);
         }
     }
 
-    private static String logical(Call call) {
+    /** The same for all attempts of one call. */
+    static String requestKey(Call call) {
         return call.requestId().isEmpty() ? call.toString() : call.requestId();
     }
 
@@ -90,7 +91,7 @@ final class MessageTimelines {
             unanswered.add(receive);
         }
         if (leasesWithin(receive) > 0) {
-            slowReceives.put(logical(receive.call()), receive);
+            slowReceives.put(requestKey(receive.call()), receive);
         }
         for (Delivery delivery : receive.deliveries()) {
             story(delivery.messageId()).delivered(delivery, lease(receive, delivery));
